@@ -4,7 +4,8 @@
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Frame frame
 @param Recovery advice
-!{var actions = RemedyActions.all(advice).stream().map(remedy -> RemedyActions.offer(advice.getCluster(), remedy)).toList();}
+!{var actions = RemedyActions.offers(advice, false);}
+!{var others = RemedyActions.offers(advice, true);}
 @template.part.layout(frame = frame, title = "Recover " + advice.getCluster(), content = @`
   <h1>Recover ${advice.getCluster()}</h1>
   @template.part.trouble(advice = advice)
@@ -14,7 +15,13 @@
       @template.part.actions(frame = frame, actions = actions)
     </section>
   @endif
-  @if(advice.getObstaclesCount() > 0)
+  @if(!others.isEmpty())
+    <details id="other-choices" class="card">
+      <summary>${others.size()} more, which lose more or may not address the cause</summary>
+      @template.part.actions(frame = frame, actions = others)
+    </details>
+  @endif
+  @if(advice.getObstaclesCount() > 0 && !advice.getUpgrade().isEmpty())
     <section id="obstacles" class="card">
       <h2>${advice.getRollbacksCount() == 0 ? "No rollback is possible" : "No rollback keeps the data"}</h2>
       @for(var obstacle : advice.getObstaclesList())

@@ -6,6 +6,9 @@
   @for(var problem : advice.getProblemsList())
     <p>${readable(plain(problem))}</p>
   @else
-    <p>Nothing to recover from.</p>
+    <p>${advice.getWarningsCount() == 0 ? "Nothing to recover from." : "The nodes need no repair."}</p>
+  @endfor
+  @for(var warning : advice.getWarningsList())
+    <p>${sentence(warning)}</p>
   @endfor
 </section>

@@ -31,6 +31,9 @@ public final class Values {
     /** {@code yes} if the hop replaces the current data with a backup; otherwise empty. */
     public static final String HOP_RESTORE = "hop.restore";
 
+    /** If the hop gives a node the data of the other nodes, a member that it will join; otherwise empty. */
+    public static final String HOP_REJOIN = "hop.rejoin";
+
     /** See {@link #HOP_BACKUP}. */
     public static final String STOPPED_BACKUP = "stopped";
 
@@ -82,6 +85,7 @@ public final class Values {
             HOP_BACKUP,
             HOP_MODE,
             HOP_RESTORE,
+            HOP_REJOIN,
             ROLLOUT_ID,
             HOP_ID,
             ARTIFACT_FILE,

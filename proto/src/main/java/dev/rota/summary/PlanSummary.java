@@ -53,6 +53,10 @@ public final class PlanSummary {
 
     /** What the plan changes. */
     public static String change(Plan plan) {
+        if (plan.getRejoinsCount() > 0) {
+            return "join " + String.join(", ", plan.getRejoinsList())
+                    + " to the other nodes, with their data and version " + plan.getTo();
+        }
         if (!plan.getRestores().isEmpty()) {
             return "restore backup " + plan.getRestores() + "; the version stays " + plan.getFrom();
         }

@@ -15,7 +15,7 @@ public final class RollbackStatement {
 
     /** Whether the plan is itself a rollback or a restore. What it loses is listed among its warnings. */
     public static boolean recovers(Plan plan) {
-        return !plan.getRollbackOf().isEmpty() || !plan.getRestores().isEmpty();
+        return !plan.getRollbackOf().isEmpty() || !plan.getRestores().isEmpty() || plan.getRejoinsCount() > 0;
     }
 
     /** The statement; of a plan that {@link #recovers}, whether it keeps the data. Empty if there is nothing to say. */

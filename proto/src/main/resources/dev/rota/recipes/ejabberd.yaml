@@ -281,6 +281,10 @@ phases:
     within: 2h
     estimate: 2s
     do:
+      # A node that rejoins has no phase check, and this is the first that it runs.
+      - title: the node can reach the cluster that it is to join
+        when: {hop.rejoin: .+}
+        run: [sh, "${script.node}", reaches, "${hop.rejoin}"]
       - title: dump and verify the databases, and collect the node's files
         run: [sh, "${script.backup}", collect, "${backup.dir}/content", "${backup.shared}"]
       - title: archive the backup
@@ -293,7 +297,7 @@ phases:
     estimate: 2s
     do:
       - title: every persistent table has a full copy on another node
-        run: [sh, "${script.node}", secure, "${hop.restore}"]
+        run: [sh, "${script.node}", secure, "${hop.restore}${hop.rejoin}"]
       - title: finish the requests in progress
         when: {balancer: .+, http_backend: .+}
         proxy: {haproxy: "${balancer}", authorization: "${balancer_authorization}", backend: "${http_backend}", server: "${balancer_server}", do: drain}
@@ -310,6 +314,7 @@ phases:
         when: {balancer: ""}
         run: [sh, "${script.node}", close]
       - title: wait for clients to resume their sessions on other nodes
+        when: {hop.rejoin: ""}
         run: [sh, "${script.node}", move]
   leave:
     on: peer
@@ -348,7 +353,7 @@ phases:
     do:
       # A node that has left is only tried here. It starts in join, so it never runs without the cluster's data.
       - title: start the node
-        run: [sh, "${script.node}", start]
+        run: [sh, "${script.node}", start, "${hop.rejoin}"]
         log: "${log}"
       - title: the installed release is the expected one
         wait: true
@@ -361,7 +366,7 @@ phases:
     do:
       # One action, so that all of it is repeated after a crash of the host.
       - title: copy the tables from the peer, then start the node
-        run: [sh, "${script.node}", join, "${peer.member}", "${hop.restore}"]
+        run: [sh, "${script.node}", join, "${peer.member}", "${hop.restore}", "${hop.rejoin}"]
         env: {ROTA_REPLACED_DIR: "${replaced.dir}"}
         log: "${log}"
       - title: all members have the node in db_nodes

@@ -27,6 +27,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -90,8 +91,13 @@ public final class BackupStore {
     public static BackupInventory inventory(DataLayout places, String node, List<Mount> current) {
         List<Mount.Builder> mounts = current.stream().map(Mount::toBuilder).toList();
         List<String> archives = new ArrayList<>();
+        List<String> damaged = new ArrayList<>();
         try (DirectoryStream<Path> hops = Files.newDirectoryStream(places.backups(), Files::isDirectory)) {
             for (Path hop : hops) {
+                if (knownToBeDamaged(hop.resolve(node))) {
+                    damaged.add(String.valueOf(hop.getFileName()));
+                    continue;
+                }
                 List<String> digests = BackupVerifier.archives(hop.resolve(node)).keySet().stream()
                         .filter(sha256 -> sha256.matches("[0-9a-f]{64}"))
                         .toList();
@@ -110,10 +116,36 @@ public final class BackupStore {
                     .build();
         }
         return BackupInventory.newBuilder()
+                .addAllDamaged(damaged.stream().sorted().limit(MAX_PROBLEMS).toList())
                 .addAllArchives(archives.stream().limit(MAX_INVENTORY).toList())
                 .addAllMounts(mounts.stream().map(Mount.Builder::build).toList())
                 .setComplete(archives.size() <= MAX_INVENTORY)
                 .build();
+    }
+
+    /** Whether the last verification has failed, and nobody has touched the backup since, for example to put an intact copy there. */
+    private static boolean knownToBeDamaged(Path directory) throws IOException {
+        Path record = recordOf(directory);
+        if (!Files.isDirectory(directory) || !Files.isRegularFile(record)) {
+            return false;
+        }
+        try {
+            if (Backup.parseFrom(Files.readAllBytes(record)).getProblem().isEmpty()) {
+                return false;
+            }
+        } catch (InvalidProtocolBufferException unreadable) {
+            return false;
+        }
+        FileTime failedAt = Files.getLastModifiedTime(record);
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+            for (Path file : files) {
+                // No copying tool can set the time of change.
+                if (((FileTime) Files.getAttribute(file, "unix:ctime")).compareTo(failedAt) > 0) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     /** Copies the list of a Compose backup's mounts beside its archive, which a survey has no time to read. */
@@ -176,7 +208,9 @@ public final class BackupStore {
         Path file = recordOf(directory);
         try {
             Backup backup = Backup.parseFrom(DurableFiles.read(file).orElse(new byte[0]));
-            if (backup.getSha256().equals(sha256) && !backup.getProblem().equals(problem)) {
+            // A repeated failure is written again, because the time of the record says which files were read.
+            boolean stillSound = problem.isEmpty() && backup.getProblem().isEmpty();
+            if (backup.getSha256().equals(sha256) && !stillSound) {
                 DurableFiles.write(
                         file,
                         backup.toBuilder()

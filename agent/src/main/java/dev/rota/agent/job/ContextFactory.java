@@ -149,6 +149,8 @@ public record ContextFactory(
                 "",
                 Values.HOP_RESTORE,
                 "",
+                Values.HOP_REJOIN,
+                "",
                 Values.HOP_BACKUP,
                 "yes",
                 Values.BACKUP_SHARED,
@@ -203,6 +205,7 @@ public record ContextFactory(
         values.putIfAbsent(Values.MIGRATION_ACCEPTED, "");
         values.putIfAbsent(Values.HOP_MODE, "soft");
         values.putIfAbsent(Values.HOP_RESTORE, "");
+        values.putIfAbsent(Values.HOP_REJOIN, "");
         values.putIfAbsent(Values.BACKUP_SHARED, "yes");
         values.put(Values.SQL_DIR, statements().toString());
         Optional<ArtifactRef> artifact = Optional.empty();

@@ -395,10 +395,11 @@ public final class JobManager implements AutoCloseable {
         }
         boolean restores = !order.getValuesOrDefault(Values.HOP_RESTORE, "").isEmpty()
                 || (order.getBack() && id.phase() == Phase.RESTORE);
+        boolean rejoins = !order.getValuesOrDefault(Values.HOP_REJOIN, "").isEmpty();
         if (restores && id.phase() == Phase.RESTORE) {
             TestAccount.beforeRestore(contexts.places(), contexts.backup(order));
-        } else if (restores && id.phase() == Phase.JOIN) {
-            // The node gets its data from a peer's backup, whose age it does not know.
+        } else if ((restores || rejoins) && id.phase() == Phase.JOIN) {
+            // The node gets data that may be from before its account was made, or may never have had it.
             TestAccount.mayBeLost(contexts.places());
         }
         Optional<JobState.Finished> runsOn =

@@ -2,6 +2,7 @@ package dev.rota.agent.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
@@ -92,6 +93,34 @@ class BackupStoreTest {
 
         assertThat(backups.list(1).getBackups(0).getVerified()).isFalse();
         assertThat(backups.list(1).getBackups(0).getProblem()).contains(problem);
+    }
+
+    @Test
+    void aDamagedBackupIsLeftOutOfTheInventoryUntilItsFilesChange() throws IOException {
+        DataLayout layout = new DataLayout(data);
+        BackupStore backups = new BackupStore(layout, 3);
+        Path archive = backUp(backups, "chat-1");
+        String sha256 = Digests.of(archive);
+        Files.writeString(archive.resolveSibling("b.tar.gz.sha256"), sha256);
+        Files.writeString(archive, "savEd");
+        RunStep check = order("chat-2", "check").toBuilder()
+                .setBackupHop("chat-1.1")
+                .setBackupSha256(sha256)
+                .build();
+        assertThatThrownBy(() -> backups.verified(check, new Progress(Clock.systemUTC(), sample -> {})))
+                .isInstanceOf(ActionFailure.class);
+
+        assertThat(BackupStore.inventory(layout, "n1", List.of()).getArchivesList())
+                .isEmpty();
+        assertThat(BackupStore.inventory(layout, "n1", List.of()).getDamagedList())
+                .containsExactly("chat-1.1");
+
+        // File times have the resolution of the kernel's tick.
+        await().untilAsserted(() -> {
+            Files.writeString(archive, "saved");
+            assertThat(BackupStore.inventory(layout, "n1", List.of()).getArchivesList())
+                    .containsExactly("chat-1.1/" + sha256);
+        });
     }
 
     @Test

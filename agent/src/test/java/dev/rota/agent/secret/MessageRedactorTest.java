@@ -28,6 +28,7 @@ class MessageRedactorTest {
             "node",
             "sha256",
             "archives",
+            "damaged",
             "missing_from",
             "stage",
             "failed_stage");

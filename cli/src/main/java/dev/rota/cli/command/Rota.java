@@ -41,6 +41,7 @@ import dev.rota.cli.command.plan.ApprovalCommands;
 import dev.rota.cli.command.plan.PatchCommand;
 import dev.rota.cli.command.plan.PlanCommand;
 import dev.rota.cli.command.plan.ReconfigureCommand;
+import dev.rota.cli.command.plan.RejoinCommand;
 import dev.rota.cli.command.plan.ReloadCommand;
 import dev.rota.cli.command.plan.RestartCommand;
 import dev.rota.cli.command.plan.RestoreCommand;
@@ -159,6 +160,7 @@ public final class Rota {
                         new TestAccountCommand(),
                         new BackupsCommand(),
                         new RestoreCommand(),
+                        new RejoinCommand(),
                         new ModulesCommand(),
                         new AcceptCommand());
             case "releases" ->

@@ -96,7 +96,7 @@ final class MetricsWiring {
                 c.agents(),
                 c.recipeAdoption(),
                 c.revisions(),
-                c.journal(),
+                c.newExplainer(),
                 c.waits()::of,
                 (rollout, outlook) -> outlook,
                 c.clock());

@@ -59,6 +59,9 @@ public final class FeatureLevel {
     /** The first level at which a rollout can run while another one of its cluster waits for a window. */
     public static final int URGENT_WORK = 10;
 
+    /** The first level that stores a restore without a backup, in which nodes join the others. */
+    public static final int REJOIN = 10;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = COMMANDS;
 

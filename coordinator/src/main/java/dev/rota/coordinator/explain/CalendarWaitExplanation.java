@@ -30,7 +30,7 @@ final class CalendarWaitExplanation {
         return new WaitExplanation(
                 b.code(),
                 b.label(),
-                awaited(b, b.sentence() + remedy(b)),
+                awaited(b, b.sentence()),
                 Optional.of(b.since()),
                 Optional.empty(),
                 Optional.empty(),
@@ -60,13 +60,6 @@ final class CalendarWaitExplanation {
             return Awaited.event("the agents: " + cause);
         }
         return NEED_AN_OPERATOR.contains(b.code()) ? Awaited.operator(cause) : Awaited.event("the calendar: " + cause);
-    }
-
-    /** No answer resolves this wait, so the cause itself names the command. */
-    private static String remedy(WaitingForCalendar b) {
-        return b.code().equals(CalendarAdmission.NO_WINDOW) && !b.sentence().contains("rota windows add")
-                ? "; add or replace the window with 'rota windows add'"
-                : "";
     }
 
     private static List<Answer> lifting(RolloutState s, WaitingForCalendar b, Calendar calendar, Instant now) {

@@ -54,15 +54,17 @@ public final class HoldAnswers {
                         .allMatch(n -> s.rollbacks().containsKey(n)
                                 || NodeRollbackSteps.obstacle(s, n).isEmpty());
         if (back) {
-            answers.add(
-                    ControlCommand.ROLLBACK.answer(s, backwards(s, stuck) + andTheOthers(s, false) + loss(s, stuck)));
+            answers.add(ControlCommand.ROLLBACK
+                    .answer(s, backwards(s, stuck) + andTheOthers(s, false))
+                    .losing(loss(s, stuck)));
             if (!othersToRollBack(s).isEmpty()
                     && !alreadyAll(s)
                     && !othersAreDown(s, stuck)
                     && s.rollbackBan().isEmpty()
                     && s.hop().rollbackPath().obstacle().isEmpty()) {
-                answers.add(ControlCommand.ROLLBACK_ALL.answer(
-                        s, backTo(s, stuck) + andTheOthers(s, true) + loss(s, stuck)));
+                answers.add(ControlCommand.ROLLBACK_ALL
+                        .answer(s, backTo(s, stuck) + andTheOthers(s, true))
+                        .losing(loss(s, stuck)));
             }
         }
         if (s.rollbackBan().filter(NodeRollback.Ban::waivable).isPresent()
@@ -128,7 +130,7 @@ public final class HoldAnswers {
     }
 
     /** The writes that a rollback takes out of service. Whether peers have a copy is not known. */
-    public static String loss(RolloutState s, SortedMap<String, Stuck> stuck) {
+    private static String loss(RolloutState s, SortedMap<String, Stuck> stuck) {
         return stuck.keySet().stream()
                 .filter(n -> NodeRollbackSteps.wouldRestore(s, n))
                 .flatMap(n -> s.backupOf(n).stream())

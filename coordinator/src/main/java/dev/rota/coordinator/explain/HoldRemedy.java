@@ -44,7 +44,7 @@ public record HoldRemedy(String first, String then) {
             case BACKUP_CHANGED ->
                 new HoldRemedy(
                         "replace the backup on " + h.node()
-                                + " with an intact copy (without one, move it away, and 'rota rollback' looks for another)",
+                                + " with an intact copy (without one, 'rota rollback' looks for another backup)",
                         "retry");
             case AGENT_SILENT -> silent(s, h);
             case JOB_LOST ->

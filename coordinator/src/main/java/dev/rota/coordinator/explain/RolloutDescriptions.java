@@ -30,7 +30,10 @@ public final class RolloutDescriptions {
             case PATCH -> "the operating system update of " + p.cluster();
             case RECONFIGURE -> "the reconfiguration of " + p.cluster();
             case RESTART -> "the restart of " + p.cluster();
-            case RESTORE -> "the restore of a backup in " + p.cluster();
+            case RESTORE ->
+                p.rejoins()
+                        ? "the rejoining of " + NameLists.text(p.hops().get(0).detached()) + " in " + p.cluster()
+                        : "the restore of a backup in " + p.cluster();
             case ROLLBACK -> "the rollback of " + p.cluster() + " to " + p.to();
             case SELF_UPGRADE -> "the upgrade of Rota to " + p.to();
             case UPGRADE -> "the upgrade of " + p.cluster() + " to " + p.to();

@@ -53,7 +53,20 @@ public record WaitExplanation(
     public static final String AGENT_SILENT = HoldCode.AGENT_SILENT.name();
 
     /** An operator's possible answer and its command. The subject is for the console's links. */
-    public record Answer(String name, String effect, String command, Optional<String> subject) {
+    public record Answer(String name, String action, String command, Optional<String> subject, String loss) {
+        public Answer(String name, String action, String command, Optional<String> subject) {
+            this(name, action, command, subject, "");
+        }
+
+        /** What it does, and then the writes that it loses. */
+        public String effect() {
+            return action + loss;
+        }
+
+        Answer losing(String writes) {
+            return new Answer(name, action, command, subject, writes);
+        }
+
         public Answer(String name, String effect, String command) {
             this(name, effect, command, Optional.empty());
         }

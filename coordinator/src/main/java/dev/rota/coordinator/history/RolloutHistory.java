@@ -345,7 +345,8 @@ public final class RolloutHistory {
     public static List<SavedBackup> saved(CoordinatorState all, String cluster, String node) {
         List<SavedBackup> saved = new ArrayList<>();
         for (RolloutState r : all.inOrder()) {
-            if (!r.plan().cluster().equals(cluster)) {
+            // The backup of a node that rejoins has only its side of a partition, or nothing at all.
+            if (!r.plan().cluster().equals(cluster) || r.plan().rejoins()) {
                 continue;
             }
             boolean halfChanged = new RollbackChain(all, r).halfChangedBy().isPresent();
@@ -392,7 +393,7 @@ public final class RolloutHistory {
                     ? Reversibility.REVERSIBLE
                     : Reversibility.IRREVERSIBLE;
         }
-        if (state.plan().operation().oneWay().isPresent()) {
+        if (state.plan().operation().oneWay().isPresent() || state.plan().rejoins()) {
             return Reversibility.IRREVERSIBLE;
         }
         return state.plan().operation().keepsReleaseAndData()
@@ -492,7 +493,7 @@ public final class RolloutHistory {
                 state.status().ended()
                         ? (state.facts().upgraded().isEmpty()
                                 ? ""
-                                : "not possible for a change that was activated: edit the files, and reconfigure again")
+                                : "not automatic for a change that was activated: edit the files or restore the previous ones, and reconfigure again")
                         : state.plan()
                                 .reconfiguration()
                                 .flatMap(r -> r.rollbackObstacle(state.plan().mode()))
@@ -505,6 +506,9 @@ public final class RolloutHistory {
     }
 
     private static String releaseAndData(RolloutState state, MissedHazards missed) {
+        if (state.plan().rejoins()) {
+            return "not possible: the nodes get the data of the cluster, and 'rota nodes backups' lists the copies of their own";
+        }
         if (state.plan().operation() instanceof Operation.Restore restore) {
             String node = restore.node();
             return switch (fromHere(state)) {

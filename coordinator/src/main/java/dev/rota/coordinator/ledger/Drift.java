@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,7 +136,11 @@ public final class Drift {
             }
         }
         boolean whole = r.plan().members().stream().allMatch(m -> facts.serving(m.node()));
-        if (!whole || !facts.upgraded().isEmpty()) {
+        boolean rejoined = r.plan().rejoins() && r.status() instanceof RolloutStatus.Succeeded;
+        if (rejoined) {
+            r.plan().members().forEach(m -> recorded.computeIfPresent(m.node(), (n, x) -> withoutMembers(x)));
+        }
+        if (!whole || rejoined || !facts.upgraded().isEmpty()) {
             // Gates tolerate members that the plan does not know, so a quorum product's lists are not the plan's.
             boolean exact = whole
                     && r.plan().safeguards().absent().isEmpty()

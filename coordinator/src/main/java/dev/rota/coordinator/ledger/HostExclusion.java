@@ -86,8 +86,9 @@ public final class HostExclusion {
     }
 
     private static String describe(RolloutState r, String cluster) {
+        boolean endsByItself = r.status().waitsSince().isEmpty();
         return "rollout " + r.id() + " is " + r.status().label() + " on hosts that cluster " + cluster + " shares with "
-                + r.plan().cluster() + "; see 'rota why " + r.id() + "', or end it with 'rota rollouts abort " + r.id()
-                + "'";
+                + r.plan().cluster() + "; see 'rota why " + r.id() + "'"
+                + (endsByItself ? "" : ", or end it with 'rota rollouts abort " + r.id() + "'");
     }
 }

@@ -41,6 +41,9 @@ public final class PendingCompensations {
     /** A rollback or a return to the last good files recovers such nodes; any other plan does so only for members that are stopped, which take its first turns. */
     private static boolean restarts(Plan plan, List<Compensation> out) {
         List<String> nodes = out.stream().map(Compensation::node).distinct().toList();
+        if (plan.rejoins()) {
+            return plan.hops().get(0).detached().containsAll(nodes);
+        }
         boolean stoppedMembers = out.stream()
                 .allMatch(c -> c.phase() != Phase.LEAVE && plan.basis().containsKey(PlanBasis.stopped(c.node())));
         boolean recoveredFirst = plan.returnsToLastGood()

@@ -110,9 +110,8 @@ public final class AvailabilityPlanner implements Planner {
                 .findFirst()
                 .map(o -> new Refused(
                         RefusalCode.SELECTION,
-                        "the master's handover would make " + o.node()
-                                + " rewrite its files and drop a pending edit; first run 'rota reconfigure "
-                                + plan.cluster() + " --nodes " + o.node() + "'"));
+                        "the master's handover would make " + o.node() + " rewrite its files and drop a pending edit",
+                        "first run 'rota reconfigure " + plan.cluster() + " --nodes " + o.node() + "'"));
     }
 
     private static Optional<Refused> tooFew(Plan plan, NodeGroup g) {
@@ -124,8 +123,8 @@ public final class AvailabilityPlanner implements Planner {
         return Optional.of(new Refused(
                 RefusalCode.MIN_SERVING,
                 g.id().label() + " needs " + g.minServing() + " serving, and only "
-                        + (g.nodes().size() - 1) + " would serve during a turn; "
-                        + (g.absent() > 0 ? "start the excluded nodes" : "add a node")
+                        + (g.nodes().size() - 1) + " would serve during a turn",
+                (g.absent() > 0 ? "start the excluded nodes" : "add a node")
                         + ", or accept an outage with --mode full-stop"));
     }
 
@@ -151,7 +150,8 @@ public final class AvailabilityPlanner implements Planner {
                         RefusalCode.SELECTION,
                         "role " + topology.of(n).role() + " goes before role "
                                 + topology.of(last.orElseThrow()).role() + ", and " + n + " does not run " + plan.to()
-                                + " yet; include it, or leave out " + last.orElseThrow()));
+                                + " yet",
+                        "include it, or leave out " + last.orElseThrow()));
     }
 
     /** The gates do not watch an absent node, which may return with its old release while a later role has its turn. */
@@ -181,8 +181,8 @@ public final class AvailabilityPlanner implements Planner {
                         RefusalCode.SELECTION,
                         "the excluded node " + n.name() + " may have to go before role " + roles.get(last)
                                 + ", and is not known to have "
-                                + plan.to()
-                                + "; include it, or leave out that role. If its host is gone for good, run 'rota nodes remove "
+                                + plan.to(),
+                        "include it, or leave out that role. If its host is gone for good, run 'rota nodes remove "
                                 + n.name() + "'"));
     }
 
@@ -250,8 +250,8 @@ public final class AvailabilityPlanner implements Planner {
                 .findFirst()
                 .map(node -> new Refused(
                         RefusalCode.SELECTION,
-                        "a full stop needs every running node, and " + node
-                                + " is excluded; plan without --nodes and --exclude. The mode is a full stop because "
+                        "a full stop needs every running node, and " + node + " is excluded",
+                        "plan without --nodes and --exclude. The mode is a full stop because "
                                 + plan.deciding().reasons().stream()
                                         .filter(Reason::decided)
                                         .map(Reason::sentence)
@@ -270,12 +270,12 @@ public final class AvailabilityPlanner implements Planner {
                     quorum.map(q -> q.voting().size()).orElse(group.nodes().size());
             return started > size / 2
                     ? Optional.empty()
-                    : Optional.of(
-                            new Refused(
-                                    RefusalCode.QUORUM,
-                                    "a full stop would start only " + started + " of " + size + " members"
-                                            + group.id().where()
-                                            + ", too few for a quorum; start the others, or remove dead members from the product"));
+                    : Optional.of(new Refused(
+                            RefusalCode.QUORUM,
+                            "a full stop would start only " + started + " of " + size + " members"
+                                    + group.id().where()
+                                    + ", too few for a quorum",
+                            "start the others, or remove dead members from the product"));
         }
         return quorum.map(q -> tooManyAtOnce(in, q, asked).or(() -> lostInTurn(in, q, plan, group)))
                 .orElseGet(

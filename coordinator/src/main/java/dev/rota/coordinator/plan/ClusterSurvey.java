@@ -164,6 +164,7 @@ public final class ClusterSurvey {
             return Optional.of("rollback has become impossible on " + node + ": " + survey.rollbackObstacle());
         }
         return plan.hops().stream()
+                .filter(h -> !plan.rejoins() || h.detached().contains(node))
                 .filter(h -> h.usesLocalRelease() && !installed.equals(h.to()) && !keeps(node, h.to()))
                 .map(h -> node + " no longer has release " + h.to() + " on disk")
                 .findFirst();

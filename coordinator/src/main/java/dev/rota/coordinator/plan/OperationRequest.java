@@ -30,6 +30,8 @@ public sealed interface OperationRequest {
 
         R restore(Restore request) throws X;
 
+        R rejoin(Rejoin request) throws X;
+
         R restart(Restart request) throws X;
 
         R reconfigure(Reconfigure request) throws X;
@@ -93,6 +95,19 @@ public sealed interface OperationRequest {
         @Override
         public <R, X extends Exception> R accept(Visitor<R, X> visitor) throws X {
             return visitor.restore(this);
+        }
+    }
+
+    /** Gives these nodes the release and the data of the others. */
+    record Rejoin(List<String> nodes, DataLossPolicy loss) implements OperationRequest {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.RESTORE;
+        }
+
+        @Override
+        public <R, X extends Exception> R accept(Visitor<R, X> visitor) throws X {
+            return visitor.rejoin(this);
         }
     }
 

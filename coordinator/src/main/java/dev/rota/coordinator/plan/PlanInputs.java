@@ -134,8 +134,9 @@ public record PlanInputs(
                         "node " + node
                                 + (status(node) == NodeStatus.STOPPED ? " is stopped" : " does not report its version")
                                 + ", and the recipe " + recipe.name()
-                                + " needs it running; start it, then plan again" + orExclude(node) + ". 'rota doctor "
-                                + cluster.name() + "' lists nodes that an earlier rollout stopped"));
+                                + " needs it running",
+                        "start it, then plan again" + orExclude(node) + ". 'rota doctor " + cluster.name()
+                                + "' lists nodes that an earlier rollout stopped"));
     }
 
     /** Refuses a master that does not answer. It can neither hand over nor be stopped safely, and the other nodes cannot go first. */
@@ -147,8 +148,9 @@ public record PlanInputs(
                         RefusalCode.NODE_UNKNOWN,
                         "node " + node + " is the master and does not report its version, but may be serving ("
                                 + NodeStatus.mayServe(node, observations).orElseThrow()
-                                + "); repair it, or move the master role to another node, then plan again. 'rota why "
-                                + node + "' shows what fails"));
+                                + ")",
+                        "repair it, or move the master role to another node, then plan again. 'rota why " + node
+                                + "' shows what fails"));
     }
 
     private Optional<Refused> notReady(Predicate<String> mayBeStopped, UnaryOperator<String> alternative) {
@@ -161,8 +163,8 @@ public record PlanInputs(
             if (o == null) {
                 return Optional.of(new Refused(
                         RefusalCode.NODE_SILENT,
-                        "the agent of node " + n.name() + " does not answer; start it, then plan again"
-                                + alternative.apply(n.name())));
+                        "the agent of node " + n.name() + " does not answer",
+                        "start it, then plan again" + alternative.apply(n.name())));
             }
             if (o.version().isEmpty()
                     && !(!o.answers()
@@ -171,8 +173,8 @@ public record PlanInputs(
                 String why = o.problems().isEmpty() ? "" : " (" + String.join("; ", o.problems()) + ")";
                 return Optional.of(new Refused(
                         RefusalCode.VERSION_UNKNOWN,
-                        "the product on node " + n.name() + " does not report its version" + why
-                                + "; start or repair it, then plan again" + alternative.apply(n.name())
+                        "the product on node " + n.name() + " does not report its version" + why,
+                        "start or repair it, then plan again" + alternative.apply(n.name())
                                 + ". 'rota doctor "
                                 + cluster.name() + "' lists nodes that an earlier rollout stopped"));
             }
@@ -182,8 +184,10 @@ public record PlanInputs(
                 ? Optional.empty()
                 : Optional.of(new Refused(
                         RefusalCode.MEMBERS_DISAGREE,
-                        "the nodes of " + cluster.name() + " do not see each other: " + NameLists.sentences(apart)
-                                + "; rejoin them with the product's own commands, then plan again"));
+                        MembershipCheck.partition(cluster, observations)
+                                .orElseGet(() -> "the nodes of " + cluster.name() + " do not see each other: "
+                                        + NameLists.sentences(apart)),
+                        "see 'rota recover " + cluster.name() + "'"));
     }
 
     private String orExclude(String node) {

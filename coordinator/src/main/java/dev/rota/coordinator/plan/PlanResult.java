@@ -12,12 +12,30 @@ public sealed interface PlanResult {
      * A refusal to plan.
      *
      * @param code the name of a {@link RefusalCode}, or the code with which an agent refused an inquiry
-     * @param sentence the obstacle and the next step
+     * @param cause the obstacle
+     * @param advice the next step; empty if there is none
+     * @param missingRelease the release that must be added to the catalogue, if that is the obstacle
      */
-    record Refused(String code, String sentence) implements PlanResult {
-        /** A refusal by the planner itself. */
-        public Refused(RefusalCode code, String sentence) {
-            this(code.name(), sentence);
+    record Refused(String code, String cause, String advice, String missingRelease) implements PlanResult {
+        public Refused(String code, String cause) {
+            this(code, cause, "", "");
+        }
+
+        public Refused(RefusalCode code, String cause) {
+            this(code, cause, "");
+        }
+
+        public Refused(RefusalCode code, String cause, String advice) {
+            this(code.name(), cause, advice, "");
+        }
+
+        public Refused lacking(String release) {
+            return new Refused(code, cause, advice, release);
+        }
+
+        /** The cause and the advice, for an operator. */
+        public String sentence() {
+            return advice.isEmpty() ? cause : cause + "; " + advice;
         }
     }
 }

@@ -53,6 +53,7 @@ import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
 import dev.rota.coordinator.runtime.doctor.ManualRepairs;
 import dev.rota.coordinator.runtime.doctor.Repairs;
+import dev.rota.coordinator.runtime.doctor.RolloutExplainer;
 import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
 import dev.rota.coordinator.runtime.drift.DataMonitor;
 import dev.rota.coordinator.runtime.drift.DriftMonitor;
@@ -342,7 +343,8 @@ public final class Coordinator implements AutoCloseable {
                 new PlanRequirements(state, config, agents, preconditions, forecasts, policies),
                 surveys,
                 rechecks,
-                this::calendarFor);
+                this::calendarFor,
+                replica::featureLevel);
         this.admissions = new AdmissionScheduler(state, proposer, clock, clocks, loop, changes::propose, admission);
         proposer.guard(admission);
         surveyed.subscribe(admissions::read);
@@ -497,6 +499,10 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Builds the diagnosis that surveys the nodes. */
+    public RolloutExplainer newExplainer() {
+        return new RolloutExplainer(stateReader(), agents(), recipeAdoption(), revisions(), journal(), clock());
+    }
+
     public ServiceDoctor newServiceDoctor() {
         return new ServiceDoctor(state, config, agents, observer);
     }

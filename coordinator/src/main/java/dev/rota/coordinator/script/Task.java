@@ -94,6 +94,11 @@ public sealed interface Task {
                         }
 
                         @Override
+                        public String rejoin(OperationRequest.Rejoin r) {
+                            return String.join(", ", r.nodes());
+                        }
+
+                        @Override
                         public String restart(OperationRequest.Restart r) {
                             return cluster();
                         }

@@ -4,18 +4,20 @@ import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.access.CertificateExpiry;
+import dev.rota.coordinator.runtime.advice.AdviceCache;
+import dev.rota.coordinator.runtime.advice.Adviser;
+import dev.rota.coordinator.runtime.advice.RollbackOutlook;
+import dev.rota.coordinator.runtime.advice.SituationReader;
+import dev.rota.coordinator.runtime.advice.check.ControlCheck;
+import dev.rota.coordinator.runtime.advice.check.PlanCheck;
+import dev.rota.coordinator.runtime.advice.check.RemedyCheck;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.doctor.RunDoctor;
 import dev.rota.coordinator.runtime.inventory.TestAccounts;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
-import dev.rota.coordinator.service.recovery.AdviceCache;
-import dev.rota.coordinator.service.recovery.Adviser;
-import dev.rota.coordinator.service.recovery.ControlChoices;
-import dev.rota.coordinator.service.recovery.PlanTrials;
-import dev.rota.coordinator.service.recovery.RepairChoices;
-import dev.rota.coordinator.service.recovery.RollbackOutlook;
+import dev.rota.coordinator.service.recovery.PlanPreviews;
 import dev.rota.coordinator.service.stream.StateStreams;
 import dev.rota.coordinator.service.view.AvailableReleaseViews;
 import dev.rota.coordinator.service.view.CoordinatorViews;
@@ -48,16 +50,16 @@ public final class OperatorWiring {
 
         StateStreams streams = new StateStreams(state, c.reads(), c.members(), c.watchers(), c.handover(), executor);
         CoordinatorViews coordinators = new CoordinatorViews(c.members(), c.journal());
-        PlanTrials trials = new PlanTrials(state, config, operations, c.admission());
+
         LiveRolloutViews rollouts = new LiveRolloutViews(
                 state,
                 config,
                 c.agents(),
                 c.recipeAdoption(),
                 c.revisions(),
-                c.journal(),
+                c.newExplainer(),
                 c.waits()::of,
-                new RollbackOutlook(trials, c.agents())::checked,
+                new RollbackOutlook(state, config, operations, c.agents())::checked,
                 clock);
         RunViews runs = new RunViews(state, c.agents(), rollouts, clock);
         StandingScriptViews standing = new StandingScriptViews(c.standingScripts(), c.advanceChecks());
@@ -93,15 +95,16 @@ public final class OperatorWiring {
                 new ModuleService(gate, config, c.revisions(), c.agentQueries(), c.moduleWatch(), catalogue, artifacts);
         NotificationService notifications = new NotificationService(gate, c.notifications(), clock);
 
+        PlanCheck plans = new PlanCheck(state, new PlanPreviews(config, operations), c.admission());
         Adviser adviser = new Adviser(
-                trials,
-                new ControlChoices(rollouts, c.rollouts(), c.recipeAdoption()),
-                new RepairChoices(trials, c.repairs(), c.finalizations(), c.newAcceptance()),
-                c.revisions(),
-                c.data(),
-                c.newDoctor(),
-                c.newServiceDoctor(),
-                clock);
+                new SituationReader(
+                        state, c.revisions(), c.data(), c.newDoctor(), c.newServiceDoctor(), c.newExplainer(), clock),
+                new RemedyCheck(
+                        plans,
+                        new ControlCheck(c.rollouts(), c.recipeAdoption()),
+                        c.repairs(),
+                        c.finalizations(),
+                        c.newAcceptance()));
         RecoveryService recovery = new RecoveryService(
                 gate, config, new AdviceCache(adviser, c.observer(), c.agents(), executor), c::delay);
         return new OperatorApi(

@@ -126,13 +126,14 @@ public final class PlanService {
 
     /** Fills in the cluster of a restore request from its node. */
     private CreatePlanRequest withCluster(CreatePlanRequest q) throws Refusal {
-        if (q.getRestoreNode().isEmpty()) {
+        String node = q.getRejoinCount() > 0 ? q.getRejoin(0) : q.getRestoreNode();
+        if (node.isEmpty()) {
             return q;
         }
         Inventory.Cluster cluster = config.inventory()
-                .clusterOf(q.getRestoreNode())
-                .orElseThrow(() -> new Refusal(
-                        Refusal.Kind.NOT_FOUND, RefusalCode.NO_NODE, "there is no node '" + q.getRestoreNode() + "'"));
+                .clusterOf(node)
+                .orElseThrow(() ->
+                        new Refusal(Refusal.Kind.NOT_FOUND, RefusalCode.NO_NODE, "there is no node '" + node + "'"));
         return q.toBuilder().setCluster(cluster.name()).build();
     }
 

@@ -5,15 +5,17 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.domain.notification.NotificationKind;
 import dev.rota.coordinator.explain.ControlCommand;
+import dev.rota.coordinator.runtime.advice.Advice;
+import dev.rota.coordinator.runtime.advice.AdviceCache;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.coordinator.runtime.remedy.RemedyText;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
-import dev.rota.coordinator.service.recovery.AdviceCache;
+import dev.rota.coordinator.service.recovery.RecoveryViews;
+import dev.rota.coordinator.service.recovery.RemedyText;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.Diagnosis;
@@ -22,6 +24,7 @@ import dev.rota.wire.operator.v1.GetRecoveryRequest;
 import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyStep;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.Status;
 import java.time.Duration;
@@ -90,7 +93,7 @@ public final class RecoveryService {
         return gate.read(caller, () -> config.cluster(q.getCluster()))
                 .thenCompose(advice::fresh)
                 .thenApply(found -> {
-                    Recovery.Builder b = found.toBuilder();
+                    Recovery.Builder b = RecoveryViews.of(found).toBuilder();
                     // Otherwise an abort would be accepted, and the step after it denied.
                     Stream.concat(b.getRemediesBuilderList().stream(), b.getRollbacksBuilderList().stream())
                             .filter(r -> r.getNeedsAdmin()
@@ -130,11 +133,12 @@ public final class RecoveryService {
 
     private CompletableFuture<Optional<Recovery>> within(
             Optional<Inventory.Cluster> cluster,
-            Function<Inventory.Cluster, CompletableFuture<Recovery>> source,
+            Function<Inventory.Cluster, CompletableFuture<Advice>> source,
             Duration patience) {
         return cluster.map(c -> gate.respond(
                         source.apply(c)
-                                .handle((found, failure) -> Optional.ofNullable(found))
+                                .handle((found, failure) ->
+                                        Optional.ofNullable(found).map(RecoveryViews::of))
                                 .applyToEither(
                                         timer.apply(patience).thenApply(late -> Optional.<Recovery>empty()),
                                         found -> found),
@@ -194,13 +198,15 @@ public final class RecoveryService {
             return CompletableFuture.completedFuture(b);
         }
         return advice.from(cluster, CompletableFuture.completedFuture(survey))
+                .thenApply(RecoveryViews::of)
                 .thenApply(r -> {
                     first.ifPresent(p -> p.addAllRemedies(r.getRemediesList()));
                     best(r.getRemediesList()).ifPresent(remedy -> {
                         String sentence = RemedyText.sentence(remedy);
                         if (first.isEmpty()) {
                             b.setWarnings(mixed, b.getWarnings(mixed) + "; " + sentence);
-                        } else if (!first.get().getAdvice().contains(remedy.getCommand())) {
+                        } else if (!(first.get().getRepairable()
+                                && remedy.getStepsList().stream().allMatch(RemedyStep::hasRepair))) {
                             first.get()
                                     .setAdvice(
                                             first.get().getRepairable()
@@ -225,13 +231,18 @@ public final class RecoveryService {
         Optional<Inventory.Cluster> subject = known(cluster).filter(c -> rollback || advice.troubled(c));
         return current(subject).thenCompose(found -> {
             Optional<Remedy> remedy = found.flatMap(
-                    r -> best(rollback && r.getRollbacksCount() > 0 ? r.getRollbacksList() : r.getRemediesList()));
+                    r -> best(rollback && mayAdviseDowngrade(r) ? r.getRollbacksList() : r.getRemediesList()));
             return CompletableFuture.failedFuture(remedy.map(r -> no.with("Instead, " + RemedyText.sentence(r), remedy))
                     .orElse(
                             subject.isPresent() && found.isEmpty()
                                     ? no.with("See 'rota recover " + cluster + "'", remedy)
                                     : no));
         });
+    }
+
+    /** An operator who rolls back after a reload or a reconfiguration does not expect another release. */
+    private static boolean mayAdviseDowngrade(Recovery r) {
+        return r.getRollbacksCount() > 0 && r.getLaterChange().isEmpty();
     }
 
     /** The best remedy, unless it is manual work, which the response describes already. */

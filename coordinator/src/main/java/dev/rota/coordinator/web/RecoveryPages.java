@@ -2,7 +2,7 @@ package dev.rota.coordinator.web;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.coordinator.runtime.remedy.Steps;
+import dev.rota.coordinator.runtime.request.Steps;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.stream.Subscription;
 import dev.rota.coordinator.web.view.Action;

@@ -134,7 +134,7 @@ class MissedHazardTest {
                 coordinator.agents(),
                 coordinator.recipeAdoption(),
                 coordinator.revisions(),
-                coordinator.journal(),
+                coordinator.newExplainer(),
                 coordinator.waits()::of,
                 (r, outlook) -> outlook,
                 coordinator.clock());

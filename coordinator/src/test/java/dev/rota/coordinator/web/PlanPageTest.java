@@ -39,7 +39,7 @@ class PlanPageTest {
     @Test
     void everyFactOfAPlanIsOnItsPage() {
         Set<String> missing = new TreeSet<>();
-        variants(filled().build(), "", (path, changed) -> missing.add(path));
+        variants(filled().addRejoins("n2").build(), "", (path, changed) -> missing.add(path));
         for (Plan plan : samples()) {
             String shown = text(plan);
             variants(plan, "", (path, changed) -> {
@@ -113,7 +113,12 @@ class PlanPageTest {
         roles.getManualBuilder(0).setWhen("after");
         roles.getGroupsBuilder(0).addNodes("n2");
         Plan patch = filled().setOperation("patch").clearHosts().clearModules().build();
-        return List.of(filled().build(), patch, simple.setRollbackOf("").build(), roles.build());
+        return List.of(
+                filled().build(),
+                filled().addRejoins("n2").build(),
+                patch,
+                simple.setRollbackOf("").build(),
+                roles.build());
     }
 
     /** A soft upgrade with a value in every field. */
@@ -122,7 +127,7 @@ class PlanPageTest {
         plan.addBatches(plan.getBatches(0).toBuilder().setTitle("second"));
         plan.addBatches(plan.getBatches(0).toBuilder().setTitle("third"));
         plan.getHopsBuilder(0).setMode("soft").setFirstBatch(0);
-        return plan.setMode("soft").setOperation("upgrade");
+        return plan.clearRejoins().setMode("soft").setOperation("upgrade");
     }
 
     private static Message.Builder fill(Message.Builder b) {

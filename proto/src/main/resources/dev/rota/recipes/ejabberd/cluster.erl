@@ -47,7 +47,23 @@ Join = fun() ->
     stopped = mnesia:stop(),
     Say("copied ~b tables from the cluster of ~s", [length(Tables), Other])
 end,
+RequirePeer = fun() ->
+    Other =/= node() andalso Serves(Other) andalso Lists(Other, running_db_nodes, Other) orelse
+        Fail("the peer ~s does not serve, or cannot be reached; check the network, and that both nodes have the same Erlang cookie", [Other])
+end,
 case Command of
+    %% A hidden connection does not make the two sides of a partition notice each other.
+    "reaches" ->
+        Connected = lists:member(Other, nodes(connected)),
+        Connected orelse net_kernel:hidden_connect_node(Other) orelse
+            Fail("cannot connect to ~s; check the network, and that both nodes have the same Erlang cookie", [Other]),
+        Connected orelse erlang:disconnect_node(Other);
+    %% Offline: like join, but the operator has accepted that the node's own rows are replaced.
+    "rejoin" ->
+        SameSpool(),
+        RequirePeer(),
+        global:sync(),
+        Join();
     %% On a peer. leave_cluster is not used: since 26.04 it ends the node without storing undelivered messages, and may leave it in db_nodes.
     "leave" ->
         Serves(node()) orelse Fail("ejabberd is not started on ~s", [node()]),
@@ -65,7 +81,7 @@ case Command of
     %% Offline: the Mnesia steps of join_cluster. A copy that was interrupted is repeated from the start.
     "join" ->
         SameSpool(),
-        Other =/= node() andalso Serves(Other) andalso Lists(Other, running_db_nodes, Other) orelse Fail("the peer ~s does not serve", [Other]),
+        RequirePeer(),
         global:sync(),
         Known = mnesia:system_info(db_nodes),
         mnesia:system_info(use_dir) andalso Known =:= [node()] andalso RefuseOwnData(),

@@ -112,10 +112,13 @@ start() {
   [ -z "$problem" ] || fail "$problem"
 }
 
+# start_member [REJOIN]
 start_member() {
   if runs && ! { serves && [ -z "$(unit_problem)" ]; }; then stop; fi
   standing=member
-  runs || standing=$(evaluate_offline "$ROTA_CLUSTER_ERL" Command=standing Member=)
+  if ! runs; then
+    if [ -n "${1:-}" ]; then standing=left; else standing=$(evaluate_offline "$ROTA_CLUSTER_ERL" Command=standing Member=); fi
+  fi
   if [ "$standing" = member ]; then
     start
   else
@@ -140,7 +143,7 @@ case $1 in
     sh "$ROTA_DATABASE" facts
     ;;
   secure)
-    # A restore replaces all tables and forms the cluster again, so stopped members are no obstacle.
+    # A restore or a rejoin replaces all tables of this node, so stopped members are no obstacle.
     if [ -z "$2" ] && can_drain; then tables drain; fi
     add_fence
     ;;
@@ -155,7 +158,8 @@ case $1 in
     if in_compose; then compose stopped; fi
     [ -z "$ROTA_UNIT" ] || [ -f "$fence" ] || fail "nothing keeps $ROTA_UNIT from starting"
     ;;
-  start) start_member ;;
+  start) start_member "${2:-}" ;;
+  reaches) evaluate "$ROTA_CLUSTER_ERL" Command=reaches "Member=$2" Spool= ;;
   installed)
     if runs; then found=$(status version); else found=$(evaluate_installed "$ROTA_PREFLIGHT_ERL" Command=version Calls=); fi
     same_release "$found" "$2" || fail "expected version $2, found $found"
@@ -165,8 +169,8 @@ case $1 in
       stop
       spool=$(on_host "$ROTA_SPOOL")
       # The cluster has the rows of a node that left while it ran, unless the cluster was restored since.
-      if [ -z "${3:-}" ] && [ -e "$spool/rota.left" ]; then unset ROTA_REPLACED_DIR; fi
-      replace_offline "$ROTA_CLUSTER_ERL" Command=join "Member=$2"
+      if [ -z "${3:-}${4:-}" ] && [ -e "$spool/rota.left" ]; then unset ROTA_REPLACED_DIR; fi
+      replace_offline "$ROTA_CLUSTER_ERL" "Command=${4:+re}join" "Member=$2"
       sync -f "$spool"
       as_user rm -f "$ROTA_SPOOL/rota.left"
     fi

@@ -66,7 +66,7 @@ case Command of
         Say("erlang_node=~s~nspool=~ts~nconfig_file=~ts~nlog=~ts~ncode=~ts", [node(), mnesia:system_info(directory),
             filename:absname(ejabberd_config:path()), ejabberd_logger:get_log_path(), filename:dirname(filename:dirname(code:which(ejabberd)))]);
     "warnings" ->
-        [Say("warning=~s is in the Mnesia schema but does not run; no other node can leave or join until it is started or removed", [Node])
+        [Say("warning=~s is in the Mnesia schema but is stopped or not connected; no other node can leave or join until it is back or removed", [Node])
             || Node <- mnesia:system_info(db_nodes) -- mnesia:system_info(running_db_nodes)],
         Local = LocalRooms(),
         [Say(Warning, [length(Rooms), lists:join(", ", lists:sublist(Rooms, 3))]) || {Persistent, Warning} <- [

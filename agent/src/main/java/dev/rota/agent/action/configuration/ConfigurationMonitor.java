@@ -16,7 +16,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -138,104 +137,89 @@ public final class ConfigurationMonitor {
             ConfigurationReport.Builder report)
             throws IOException, InterruptedException {
         Instant now = context.clock().instant();
-        Optional<Instant> started = current.processStart();
-        Optional<Snapshot> trial = current.saved().trial();
-        Snapshot good = current.saved().good().isPresent()
-                ? current.saved().good().get()
-                : first(current, product, started, now);
-        SortedMap<String, String> edits = current.changesSince(Optional.of(good));
-        SortedMap<String, String> changes = current.changesSince(trial);
-        // Files with which the node failed its gates do not become good because the product has read them.
-        // Those of its rollback do, such as an operator's repair.
-        boolean tried = trial.isPresent() && changes.isEmpty() && !edits.isEmpty();
-        boolean failed = tried
-                && !(good.unproven().isEmpty()
-                        && RememberedValue.read(store.restoredBy())
-                                .startsWith(trial.orElseThrow().rollout() + " "));
-        changes.putAll(edits);
-        report.putAllChanges(changes)
+        EditedFiles files = EditedFiles.of(current, product.release(), now);
+        // These stay in the report if a later query fails.
+        report.putAllChanges(files.changes())
                 .addAllExpiries(bounded(current.certificates().stream()
                         .flatMap(group -> group.expiries(now).stream())
                         .toList()));
-        if (!edits.isEmpty()) {
-            report.addAllProblems(bounded(current.problems(edits.keySet())));
+        if (!files.edits().isEmpty()) {
+            report.addAllProblems(bounded(current.problems(files.edits().keySet())));
         }
-        CurrentFiles.Status status = product.serves() && report.getProblemsCount() == 0
-                ? current.status(changes.keySet())
+
+        boolean servesValidFiles = product.serves() && report.getProblemsCount() == 0;
+        CurrentFiles.Status status = servesValidFiles
+                ? current.status(files.changes().keySet())
                 : new CurrentFiles.Status(new TreeMap<>(), Set.of());
-        // The same process has not read a file that differs, however old. But an old file may be new only to the
-        // recipe.
-        boolean onlyAdded = changes.values().stream().allMatch(Snapshot.ADDED::equals);
-        Set<String> read = readAtStart(
-                changes.keySet(),
-                started.filter(at -> onlyAdded || at.isAfter(trial.orElse(good).taken())));
-        Set<String> active = new TreeSet<>(status.active());
-        if (status.pending().isEmpty()) {
-            active.addAll(tried ? changes.keySet() : read);
+        Set<String> proven = servesValidFiles ? provenGood(files, status, product) : Set.of();
+        SortedMap<String, String> pending = new TreeMap<>(files.changes());
+        pending.keySet().removeAll(proven);
+        if (product.serves()) {
+            updateLastGood(current, files, pending.keySet(), product.release(), idle, now);
         }
-        active.retainAll(changes.keySet());
-        if (failed
-                || (trial.isPresent() && active.size() < changes.size())
-                || report.getProblemsCount() > 0
-                || !product.serves()
-                || (!active.isEmpty() && !product.passes().get())) {
-            active.clear();
-        }
-        changes.keySet().removeAll(active);
-        boolean outdated = current.saved().good().isEmpty()
-                || trial.isPresent()
-                || !active.isEmpty()
-                || !good.isOf(product.release());
-        if (outdated
-                && product.serves()
-                && current.listing().error().isEmpty()
-                && (trial.isEmpty() || (idle && changes.isEmpty()))) {
-            store.replace(current.saved(), updated(good, current, changes.keySet(), product.release(), now));
-        }
-        edits.keySet().removeAll(active);
+
+        Set<String> toUndo = new TreeSet<>(files.edits().keySet());
+        toUndo.removeAll(proven);
         store.of(product.release())
-                .filter(copy -> copy.restores(edits.keySet()))
+                .filter(copy -> copy.restores(toUndo))
                 .ifPresent(copy ->
                         report.getLastGoodBuilder().setSeconds(copy.taken().getEpochSecond()));
         report.clearChanges()
-                .putAllChanges(changes)
+                .putAllChanges(pending)
                 .addAllPending(bounded(status.pending().keySet()))
-                .setLoaded(trial.isPresent() || started.isEmpty() || !read.isEmpty());
-        boolean reloads =
-                context.recipe().configuration().flatMap(Configuration::reload).isPresent();
-        Stream.concat(
-                        status.pending().values().stream(),
-                        changes.keySet().stream()
-                                .map(path ->
-                                        current.listing().needsRestart(path) ? Activation.RESTART : Activation.RELOAD))
-                .map(needed -> needed == Activation.RELOAD && !reloads ? Activation.RESTART : needed)
-                .max(Comparator.naturalOrder())
+                .setLoaded(files.mayBeLoaded());
+        activation(context, current, status, pending.keySet())
                 .ifPresent(needed -> report.setActivation(needed.label()));
     }
 
-    private static Snapshot first(CurrentFiles current, Product product, Optional<Instant> started, Instant now)
-            throws IOException {
-        Set<String> newer = new TreeSet<>();
-        for (Map.Entry<String, FileCopy> file : current.files().entrySet()) {
-            if (started.isPresent()
-                    && file.getValue().exists()
-                    && FileCopy.time(Path.of(file.getKey()), "lastModifiedTime").isAfter(started.get())) {
-                newer.add(file.getKey());
-            }
+    /** The changed files with which the product runs and passes its smoke tests. */
+    private Set<String> provenGood(EditedFiles files, CurrentFiles.Status status, Product product)
+            throws IOException, InterruptedException {
+        // Files with which the node failed its gates do not become good because the product has read them. Those that
+        // the rollout's rollback has put in place do, such as an operator's repair.
+        if (files.unchangedSinceTrial() && !restoredByTrial(files)) {
+            return Set.of();
         }
-        return new Snapshot(product.release(), "", now, newer, current.files());
+        Set<String> active = files.active(status);
+        // A rollout's trial is settled only as a whole.
+        boolean partOfTrial =
+                files.trial().isPresent() && active.size() < files.changes().size();
+        return active.isEmpty() || partOfTrial || !product.passes().get() ? Set.of() : active;
     }
 
-    /** The files that have not changed since the start. Unlike the time of modification, no copying tool can set the time of change. */
-    private static Set<String> readAtStart(Set<String> paths, Optional<Instant> started) throws IOException {
-        Set<String> read = new TreeSet<>();
-        for (String path : paths) {
-            if (started.isPresent()
-                    && FileCopy.time(Path.of(path), "unix:ctime").isBefore(started.get())) {
-                read.add(path);
-            }
+    private boolean restoredByTrial(EditedFiles files) throws IOException {
+        return files.good().unproven().isEmpty()
+                && RememberedValue.read(store.restoredBy())
+                        .startsWith(files.trial().orElseThrow().rollout() + " ");
+    }
+
+    /** The only place where an inspection writes. {@code pending} are the changed files that are not proven good. */
+    private void updateLastGood(
+            CurrentFiles current, EditedFiles files, Set<String> pending, String release, boolean idle, Instant now)
+            throws IOException {
+        boolean someAreProven = pending.size() < files.changes().size();
+        boolean outdated = current.saved().good().isEmpty()
+                || files.trial().isPresent()
+                || someAreProven
+                || !files.good().isOf(release);
+        // A rollout in progress may still need the old copy to roll back.
+        boolean trialIsOpen = files.trial().isPresent() && !(idle && pending.isEmpty());
+        boolean allFilesListed = current.listing().error().isEmpty();
+        if (outdated && allFilesListed && !trialIsOpen) {
+            store.replace(current.saved(), updated(files.good(), current, pending, release, now));
         }
-        return read;
+    }
+
+    /** The strongest activation that a pending change needs. */
+    private static Optional<Activation> activation(
+            StepContext context, CurrentFiles current, CurrentFiles.Status status, Set<String> pending) {
+        boolean canReload =
+                context.recipe().configuration().flatMap(Configuration::reload).isPresent();
+        Stream<Activation> ofFiles = pending.stream()
+                .map(path -> current.listing().needsRestart(path) ? Activation.RESTART : Activation.RELOAD);
+        return Stream.concat(status.pending().values().stream(), ofFiles)
+                .map(needed -> needed == Activation.RELOAD && !canReload ? Activation.RESTART : needed)
+                .max(Comparator.naturalOrder());
     }
 
     /** The current files, except those that are still {@code pending}. */

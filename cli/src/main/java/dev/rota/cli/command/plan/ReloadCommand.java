@@ -2,6 +2,7 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
+import dev.rota.cli.command.catalogue.ModuleSource;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.command.option.TurnCommandOptions;

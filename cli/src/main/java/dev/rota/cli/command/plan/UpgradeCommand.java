@@ -154,10 +154,10 @@ public final class UpgradeCommand extends RemoteCommand {
             throw CommandFailure.of(
                     ExitCode.USAGE,
                     "cannot ask for confirmation: standard input is not a terminal",
-                    "add --yes to apply without asking, or only "
+                    "--yes applies a plan without asking, but accepts no release notes that need a review; to see what is needed first, run: "
                             + (all || to.equals(SourceCommands.LATEST)
-                                    ? "check: rota releases check"
-                                    : "plan: rota plan " + cluster + " --to " + to));
+                                    ? "rota releases check"
+                                    : "rota plan " + cluster + " --to " + to));
         }
         if (source != null && to.equals(SourceCommands.LATEST)) {
             throw CommandFailure.of(ExitCode.USAGE, "with --file, --package, --image or --url, --to needs the version");

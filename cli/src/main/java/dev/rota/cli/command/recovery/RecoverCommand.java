@@ -4,10 +4,12 @@ import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.console.Console;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.rollout.RecoveryView;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -17,7 +19,7 @@ import picocli.CommandLine.Option;
         name = "recover",
         header = "Show what is wrong with a cluster, and take a checked way out.",
         description = {
-            "Say what is wrong and whether users are affected, list the ways to continue, repair or roll back, and"
+            "Say what is wrong and whether users are affected, list up to three ways out that address the cause, and"
                     + " take the one that you choose. The best is first: by loss of data, then by downtime.",
             "",
             "Without a terminal, it only lists them, unless --choose names one. It exits with 0 if nothing is wrong"
@@ -30,6 +32,9 @@ public final class RecoverCommand extends RecoveryCommand {
 
     @Option(names = "--reason", paramLabel = "TEXT", description = "For a choice that records a reason.")
     String reason = "";
+
+    @Option(names = "--all", description = "List every checked choice, not only the best three that address the cause.")
+    boolean all;
 
     @Override
     public void validate() {
@@ -47,8 +52,8 @@ public final class RecoverCommand extends RecoveryCommand {
         if (!choose.isEmpty()) {
             return takeNamed(client, advice);
         }
-        context().show(advice, RecoveryView::choices);
-        while (canAsk() && advice.getRemediesList().stream().anyMatch(r -> r.getStepsCount() > 0)) {
+        context().show(advice, this::choices);
+        while (canAsk() && RecoveryView.listed(advice, all).stream().anyMatch(r -> r.getStepsCount() > 0)) {
             Optional<Remedy> chosen = ask(advice);
             if (chosen.isEmpty()) {
                 break;
@@ -57,9 +62,13 @@ public final class RecoverCommand extends RecoveryCommand {
                 return ExitCode.INTERRUPTED;
             }
             advice = client.recovery(cluster);
-            context().show(advice, RecoveryView::choices);
+            context().show(advice, this::choices);
         }
         return exitCode(advice);
+    }
+
+    private String choices(Recovery advice, Page page) {
+        return RecoveryView.choices(advice, page, all);
     }
 
     private ExitCode takeNamed(OperatorClient client, Recovery advice) throws InterruptedException {
@@ -67,7 +76,7 @@ public final class RecoverCommand extends RecoveryCommand {
         show(
                 advice,
                 page -> chosen.map(remedy -> RecoveryView.choice(advice, remedy, page))
-                        .orElseGet(() -> RecoveryView.choices(advice, page)));
+                        .orElseGet(() -> RecoveryView.choices(advice, page, true)));
         Remedy remedy = chosen.orElseThrow(() ->
                 CommandFailure.refused(RefusalCode.NOT_NOW.name(), "'" + choose + "' is not among the choices now"));
         requirePermitted(remedy);
@@ -76,7 +85,7 @@ public final class RecoverCommand extends RecoveryCommand {
             return ExitCode.INTERRUPTED;
         }
         Recovery after = client.recovery(cluster);
-        show(after, page -> RecoveryView.choices(after, page));
+        show(after, page -> choices(after, page));
         return exitCode(after);
     }
 
@@ -88,9 +97,9 @@ public final class RecoverCommand extends RecoveryCommand {
                     "Which one? [number, or Enter for none]",
                     context().session().input());
             int number = answer.matches("\\d{1,3}") ? Integer.parseInt(answer) : 0;
-            Optional<Remedy> chosen = number > 0 && number <= advice.getRemediesCount()
-                    ? Optional.of(advice.getRemedies(number - 1))
-                    : named(advice, answer);
+            List<Remedy> listed = RecoveryView.listed(advice, all);
+            Optional<Remedy> chosen =
+                    number > 0 && number <= listed.size() ? Optional.of(listed.get(number - 1)) : named(advice, answer);
             if (answer.isEmpty() || chosen.isPresent()) {
                 return chosen;
             }

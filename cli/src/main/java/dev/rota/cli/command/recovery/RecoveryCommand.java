@@ -110,7 +110,9 @@ abstract class RecoveryCommand extends RemoteCommand {
     }
 
     static Optional<Remedy> named(Recovery advice, String name) {
-        return Stream.concat(advice.getRemediesList().stream(), advice.getRollbacksList().stream())
+        List<Remedy> undo = advice.hasUndo() ? List.of(advice.getUndo()) : List.of();
+        return Stream.of(advice.getRemediesList(), advice.getRollbacksList(), undo)
+                .flatMap(List::stream)
                 .filter(remedy -> remedy.getName().equals(name))
                 .findFirst();
     }

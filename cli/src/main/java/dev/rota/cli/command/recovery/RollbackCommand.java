@@ -5,6 +5,7 @@ import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.rollout.RecoveryView;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
 import dev.rota.wire.operator.v1.Obstacle;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
@@ -36,9 +37,17 @@ public final class RollbackCommand extends RecoveryCommand {
     @Option(names = "--dry-run", description = "Only show the way. The viewer role may do this.")
     boolean dryRun;
 
+    @Option(
+            names = "--to",
+            paramLabel = "VERSION",
+            description =
+                    "The release that you expect to return to. Required if a reload or a reconfiguration came after the upgrade.")
+    String to = "";
+
     @Override
     ExitCode converse(OperatorClient client) throws InterruptedException {
         Recovery advice = acceptLoss ? client.recovery(cluster) : retryFirst(client.recovery(cluster));
+        requireIntended(advice);
         if (dryRun) {
             context().show(advice, RecoveryView::rollback);
             if (!advice.getRolledBack()) {
@@ -85,6 +94,31 @@ public final class RollbackCommand extends RecoveryCommand {
         }
         show(advice);
         return advice.getService().equals("down") ? ExitCode.HELD : ExitCode.DONE;
+    }
+
+    /** An operator who has just reloaded or reconfigured probably wants to undo that, and does not expect a downgrade. */
+    private void requireIntended(Recovery advice) {
+        String previous = advice.getPreviousRelease();
+        if (!to.isEmpty()) {
+            if (!previous.isEmpty() && !Version.tryParse(to).equals(Version.tryParse(previous))) {
+                throw CommandFailure.refused(
+                        RefusalCode.NOT_NOW.name(),
+                        "a rollback of " + cluster + " leads to " + previous + ", not to " + to);
+            }
+            return;
+        }
+        if (advice.getLaterChange().isEmpty() || advice.getRolledBack()) {
+            return;
+        }
+        show(advice, page -> RecoveryView.laterChange(advice, page));
+        boolean couldDowngrade = advice.getRollbacksCount() > 0;
+        CommandFailure refusal = CommandFailure.refused(
+                (couldDowngrade ? RefusalCode.ROLLOUT_TOO_OLD : RefusalCode.NOTHING_TO_TAKE_BACK).name(),
+                "the last change of " + cluster + " installed no release, so nothing was rolled back");
+        throw couldDowngrade
+                ? refusal.hint(
+                        "to go back to " + previous + " instead, run: rota rollback " + cluster + " --to " + previous)
+                : refusal;
     }
 
     /** A held rollback may have failed for a cause that the operator has since fixed. Retrying it loses nothing, unlike a restore. */

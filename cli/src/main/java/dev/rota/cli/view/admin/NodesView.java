@@ -71,6 +71,10 @@ public final class NodesView {
     /** A healthy node that a rollout has taken out does not serve. Older coordinators send no status. */
     private static Cell serving(Node node) {
         String status = node.getConnected() ? node.getStatus() : "unknown";
+        // Such a node accepts clients, but is no part of the service.
+        if (node.getApart()) {
+            return Cell.of("apart", Tone.WARN);
+        }
         return status.equals("stopped") || status.equals("unknown")
                 ? Cell.of(status, Tone.WARN)
                 : Cell.expected(node.getServing());

@@ -69,7 +69,7 @@ public final class ExplanationView {
         RequirementsView.addOpen(explanation.getRequirementsList(), explanation.getWaitingFor(), head);
         RequirementsView.addMet(explanation.getRequirementsList(), head);
         Text answers = new Text(page);
-        HoldView.addOptions(allowed, next.isPresent(), answers);
+        HoldView.addOptions(allowed, next.isPresent(), all, answers);
         Text whole = new Text(page);
         HoldView.addEvidence(
                 remaining.stream()

@@ -50,7 +50,7 @@ public final class HoldView {
                 .field("at fault", Abbreviations.names(hold.getFaultyList(), false))
                 .field("phase", hold.getPhase());
         addEvidence(evidence, text);
-        addOptions(hold.getAnswersList(), hold.getAnswersCount() > 0, text);
+        addOptions(hold.getAnswersList(), hold.getAnswersCount() > 0, false, text);
     }
 
     /**
@@ -136,15 +136,27 @@ public final class HoldView {
      * Adds the allowed answers. Commands are never wrapped, so that they can be copied.
      *
      * @param firstShown whether the first one is already shown as the next command
+     * @param all whether to include the remedies that are not among the best three
      */
-    static void addOptions(List<Answer> answers, boolean firstShown, Text text) {
-        List<Answer> options = firstShown ? answers.subList(1, answers.size()) : answers;
-        if (options.isEmpty()) {
-            return;
+    static void addOptions(List<Answer> answers, boolean firstShown, boolean all, Text text) {
+        List<Answer> others = firstShown ? answers.subList(1, answers.size()) : answers;
+        List<Answer> options = others.stream()
+                .filter(answer -> all || !answer.getRemedy().getSecondary())
+                .toList();
+        if (!options.isEmpty()) {
+            text.line(firstShown ? "other options:" : "options:");
         }
-        text.line(firstShown ? "other options:" : "options:");
         for (Answer answer : options) {
             text.line("  " + text.page().paint(Tone.STRONG, command(answer))).paragraph(6, answer.getEffect());
+        }
+        List<String> hidden = others.stream()
+                .filter(answer -> !options.contains(answer))
+                .map(Answer::getName)
+                .toList();
+        if (!hidden.isEmpty()) {
+            text.paragraph(
+                    0,
+                    "also possible: " + String.join(", ", hidden) + " (see 'rota why' or 'rota recover' with --all)");
         }
     }
 }

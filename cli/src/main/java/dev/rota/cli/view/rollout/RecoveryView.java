@@ -14,27 +14,60 @@ import java.util.List;
 public final class RecoveryView {
     private RecoveryView() {}
 
-    /** The trouble and every remedy, numbered. */
-    public static String choices(Recovery advice, Page page) {
+    /** The remedies that {@link #choices} numbers. */
+    public static List<Remedy> listed(Recovery advice, boolean all) {
+        return advice.getRemediesList().stream()
+                .filter(remedy -> all || !remedy.getSecondary())
+                .toList();
+    }
+
+    /** The trouble and the remedies, numbered. */
+    public static String choices(Recovery advice, Page page, boolean all) {
         Text text = trouble(advice, page);
         if (advice.getProblemsCount() == 0) {
-            return text.line("Nothing to recover from.").toString();
+            return text.line(
+                            advice.getWarningsCount() == 0
+                                    ? "Nothing to recover from."
+                                    : "The nodes need no repair; 'rota rollback " + advice.getCluster()
+                                            + " --dry-run' shows whether a backup can be restored.")
+                    .toString();
         }
-        for (int i = 0; i < advice.getRemediesCount(); i++) {
-            Remedy remedy = advice.getRemedies(i);
+        List<Remedy> listed = listed(advice, all);
+        for (int i = 0; i < listed.size(); i++) {
+            Remedy remedy = listed.get(i);
             add((i + 1) + ". ", remedy, text)
                     .field("leaves", remedy.getPartial() && remedy.getStepsCount() > 0 ? "more to do" : "");
             command(remedy, text);
         }
-        if (advice.getRemediesCount() == 0) {
+        if (listed.isEmpty()) {
             text.line("").paragraph(0, "Rota has found no way out; see: rota doctor " + advice.getCluster());
         }
-        if (advice.getRollbacksCount() == 0
+        boolean hasNoRollback = advice.getRollbacksCount() == 0
                 && advice.getObstaclesCount() > 0
-                && !advice.getUpgrade().isEmpty()) {
+                && !advice.getUpgrade().isEmpty();
+        if (hasNoRollback) {
             text.line("").field("no rollback", advice.getObstacles(0).getSentence());
         }
+        int hidden = advice.getRemediesCount() - listed.size();
+        if (hidden > 0) {
+            text.line("").line(hidden + " more: rota recover " + advice.getCluster() + " --all");
+        }
         return text.line("").toString();
+    }
+
+    /** The reload or reconfiguration that came last, and the way to undo it. */
+    public static String laterChange(Recovery advice, Page page) {
+        return addLaterChange(advice, trouble(advice, page)).toString();
+    }
+
+    private static Text addLaterChange(Recovery advice, Text text) {
+        text.field("last change", advice.getLaterChange() + ", which kept the release");
+        if (advice.hasUndo()) {
+            command(advice.getUndo(), add("", advice.getUndo(), text));
+        } else {
+            text.field("undo", "Rota has found no way to undo it now; see: rota why " + advice.getLaterChange());
+        }
+        return text.line("");
     }
 
     /** The trouble and one remedy. */
@@ -46,6 +79,9 @@ public final class RecoveryView {
     public static String rollback(Recovery advice, Page page) {
         Text text = trouble(advice, page);
         if (advice.getRolledBack()) {
+            if (!advice.getLaterChange().isEmpty()) {
+                addLaterChange(advice, text);
+            }
             return text.line(TextWidth.printable(advice.getCluster() + " runs " + advice.getPreviousRelease()
                             + ", the release before " + advice.getUpgrade() + "."))
                     .toString();
@@ -78,13 +114,18 @@ public final class RecoveryView {
                 .lines()
                 .forEach(line -> text.line(page.paint(tone, line)));
         advice.getProblemsList().forEach(problem -> text.field("problem", TimeFormat.readable(problem)));
+        advice.getWarningsList().forEach(warning -> text.field("warning", warning, Tone.WARN));
         return text;
     }
 
     private static Text add(String label, Remedy remedy, Text text) {
         String first = remedy.getPrecondition().getSentence();
         if (remedy.getStepsCount() == 0) {
-            return text.line("").paragraph(0, label + "Manually: " + first);
+            return text.line("")
+                    .paragraph(
+                            0,
+                            label + "Manually: " + first
+                                    + (remedy.getEffect().isEmpty() ? "" : ". Rota can then " + remedy.getEffect()));
         }
         String effect = remedy.getEffect();
         text.line("")

@@ -6,6 +6,7 @@ import dev.rota.cli.Samples;
 import dev.rota.cli.command.Harness;
 import dev.rota.cli.command.Harness.Result;
 import dev.rota.cli.command.catalogue.ModuleArchive;
+import dev.rota.cli.command.catalogue.ModuleSource;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ModulesHeader;

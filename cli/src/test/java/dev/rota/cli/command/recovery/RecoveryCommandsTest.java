@@ -95,6 +95,29 @@ class RecoveryCommandsTest {
         assertThat(changes()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"rollback chat --yes, 3", "rollback chat --yes --to 23.04, 3", "rollback chat --yes --to 23.10, 0"})
+    void afterAReloadADowngradeMustBeNamed(String command, int exitCode) {
+        rota.operator.recoveries(
+                trouble(UNDO).toBuilder().setLaterChange("chat-8").build(), DONE);
+        rota.operator.rollout(in("rolled-back"));
+
+        assertThat(rota.line(command).exitCode()).isEqualTo(exitCode);
+        assertThat(changes()).hasSize(exitCode == 0 ? 1 : 0);
+    }
+
+    @Test
+    void aSecondaryRemedyIsListedOnlyOnRequest() {
+        rota.operator.recoveries(
+                trouble(RETRY, UNDO.toBuilder().setSecondary(true).build()));
+
+        assertThat(rota.line("recover chat").out())
+                .contains(RETRY.getCommand(), "rota recover chat --all")
+                .doesNotContain(UNDO.getCommand());
+        assertThat(rota.line("recover chat --all").out()).contains(UNDO.getCommand());
+        assertThat(rota.line("recover chat --output json").out()).contains(UNDO.getCommand());
+    }
+
     @Test
     void aRunningUpgradeIsPausedAndEndedBeforeThePlan() {
         rota.operator.recoveries(trouble(PAUSE), trouble(RESTORE), DONE);

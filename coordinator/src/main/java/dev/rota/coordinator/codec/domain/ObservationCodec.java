@@ -131,7 +131,8 @@ public final class ObservationCodec {
                                                 m.getSize(),
                                                 m.getShared(),
                                                 Set.copyOf(m.getMissingFromList())))
-                                        .toList())),
+                                        .toList(),
+                                List.copyOf(b.getDamagedList()))),
                 Version.tryParse(o.getDataVersion()),
                 o.getAddOnsList().stream()
                         .flatMap(

@@ -48,11 +48,7 @@ final class OperationCodec {
                 new Operation.Rollback(first.rollbackOf()
                         .orElseThrow(() -> new IllegalArgumentException("a rollback names no rollout"))
                         .rollout());
-            case RESTORE ->
-                first.rollbackOf()
-                        .filter(RollbackSource::restores)
-                        .map(t -> new Operation.Restore(t.restored().firstKey(), t.hopId()))
-                        .orElseThrow(() -> new IllegalArgumentException("a restore names no backup"));
+            case RESTORE -> restore(first);
             case RESTART -> new Operation.Restart();
             case RECONFIGURE -> decode(r.getReconfiguration());
             case RELOAD -> ReloadCodec.decode(r.getReload(), first.rollbackOf().map(RollbackSource::rollout));
@@ -181,6 +177,11 @@ final class OperationCodec {
         }
 
         @Override
+        public OperationRecord.Builder rejoin(OperationRequest.Rejoin r) {
+            throw notScriptable(r.kind());
+        }
+
+        @Override
         public OperationRecord.Builder restart(OperationRequest.Restart r) {
             return to;
         }
@@ -202,5 +203,14 @@ final class OperationCodec {
             return to.setPatch(
                     PatchChoiceRecord.newBuilder().setReboot(r.reboot().label()).setSecurityOnly(r.securityOnly()));
         }
+    }
+
+    private static Operation.Restore restore(PlannedHop hop) {
+        RollbackSource source = hop.rollbackOf()
+                .filter(named -> named.restores() || !named.detached().isEmpty())
+                .orElseThrow(() -> new IllegalArgumentException("a restore names no backup"));
+        return source.restores()
+                ? new Operation.Restore(source.restored().firstKey(), source.hopId())
+                : new Operation.Restore(source.detached().get(0), "");
     }
 }

@@ -9,8 +9,9 @@ import java.util.Set;
  * @param archives each as {@code HOP/SHA256}
  * @param complete whether the agent could list them all
  * @param mounts those of a Compose service that a backup would have now; empty if unknown
+ * @param damaged the hops whose archive has failed its verification; {@code archives} leaves them out
  */
-public record BackupInventory(Set<String> archives, boolean complete, List<Mount> mounts) {
+public record BackupInventory(Set<String> archives, boolean complete, List<Mount> mounts, List<String> damaged) {
     public BackupInventory {
         archives = Set.copyOf(archives);
         mounts = List.copyOf(mounts);

@@ -1,7 +1,9 @@
 package dev.rota.coordinator.domain.inventory;
 
+import dev.rota.coordinator.domain.NameLists;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,5 +79,41 @@ public final class MembershipCheck {
 
     private static Optional<NodeObservation> observed(Map<String, NodeObservation> view, String node) {
         return Optional.ofNullable(view.get(node));
+    }
+
+    /**
+     * The groups of answering nodes that list each other, largest first. A cluster that is whole has one. Empty if the lists overlap, as
+     * they do while the members are changing, or if the cluster has roles or shards.
+     */
+    public static List<List<String>> sides(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
+        List<NodeObservation> answering = cluster.nodeNames().stream()
+                .flatMap(node -> observed(view, node).stream())
+                .filter(NodeObservation::answers)
+                .toList();
+        if (answering.stream().anyMatch(o -> o.members().isEmpty() || !o.group().equals(GroupId.NONE))) {
+            return List.of();
+        }
+        List<List<String>> sides = answering.stream()
+                .map(own -> answering.stream()
+                        .filter(other ->
+                                other.equals(own) || own.members().orElseThrow().contains(other.member()))
+                        .map(NodeObservation::node)
+                        .toList())
+                .distinct()
+                .sorted(Comparator.comparing(side -> -side.size()))
+                .toList();
+        return sides.stream().mapToInt(List::size).sum() == answering.size() ? sides : List.of();
+    }
+
+    /** Names the sides of a partition; empty if there is none. */
+    public static Optional<String> partition(Inventory.Cluster cluster, Map<String, NodeObservation> view) {
+        List<List<String>> sides = sides(cluster, view);
+        if (sides.size() < 2) {
+            return Optional.empty();
+        }
+        String names =
+                sides.stream().map(side -> "[" + NameLists.text(side) + "]").collect(Collectors.joining(" and "));
+        return Optional.of(cluster.name() + " is partitioned: " + names
+                + " run as separate clusters, and do not get each other's writes");
     }
 }

@@ -41,11 +41,21 @@ public sealed interface Operation
         }
     }
 
-    /** Restores a node's backup, named by the hop that made it, under the installed release. */
+    /**
+     * Restores a node's backup, named by the hop that made it, under the installed release. Without a backup, the hop's detached nodes get
+     * their data by joining the others, and {@code node} is the first of them.
+     */
     record Restore(String node, String backup) implements Operation {
         @Override
         public OperationKind kind() {
             return OperationKind.RESTORE;
+        }
+
+        @Override
+        public Optional<String> oneWay() {
+            return backup.isEmpty()
+                    ? Optional.of("a node that is to rejoin has no sound state to return to")
+                    : Optional.empty();
         }
     }
 

@@ -21,8 +21,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.immutables.value.Value;
@@ -138,6 +140,17 @@ public record Plan(
     public boolean restoresBackups() {
         return operation instanceof Operation.Rollback
                 && hops.get(0).rollbackOf().filter(RollbackSource::restores).isPresent();
+    }
+
+    /** Whether it joins the detached nodes of its hop to the others, whose release and data they get. */
+    public boolean rejoins() {
+        return operation instanceof Operation.Restore restore
+                && restore.backup().isEmpty();
+    }
+
+    /** Whether it replaces whatever state its nodes are in, so that a difference from their record is no obstacle. */
+    public boolean overridesDrift() {
+        return restoresBackups() || rejoins();
     }
 
     /** The version the nodes to be upgraded run. */
@@ -436,5 +449,14 @@ public record Plan(
                 .flatMap(b -> b.lanes().stream())
                 .mapToInt(l -> l.steps().size())
                 .sum();
+    }
+
+    /** The nodes that have a step of that phase. */
+    public SortedSet<String> nodesWith(Phase phase) {
+        return batches.stream()
+                .flatMap(batch -> batch.lanes().stream())
+                .filter(lane -> lane.steps().stream().anyMatch(step -> step.phase() == phase))
+                .map(Lane::node)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

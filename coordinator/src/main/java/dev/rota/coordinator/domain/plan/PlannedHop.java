@@ -42,13 +42,31 @@ public record PlannedHop(
 
     /** Whether it is a rollback or restore to a release that the nodes have on disk and the catalogue lacks. */
     public boolean usesLocalRelease() {
-        return rollbackOf.filter(t -> t.restores() || !from.equals(to)).isPresent()
+        return rollbackOf
+                        .filter(t -> t.restores() || t.rejoins() || !from.equals(to))
+                        .isPresent()
                 && artifact.equals(Release.ArtifactRef.NONE);
     }
 
     /** Nodes that are outside the cluster when it begins; see {@link RollbackSource#detached}. */
     public List<String> detached() {
         return rollbackOf.map(RollbackSource::detached).orElse(List.of());
+    }
+
+    public PlannedHop withUndo(List<RollbackNote> notes) {
+        return new PlannedHop(
+                from,
+                to,
+                firstBatch,
+                mode,
+                strategy,
+                reasons,
+                migrations,
+                downgrade,
+                artifact,
+                notes,
+                rollbackPath,
+                rollbackOf);
     }
 
     public PlannedHop with(RollbackPath path) {

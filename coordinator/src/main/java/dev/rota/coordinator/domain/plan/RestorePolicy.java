@@ -19,13 +19,18 @@ public enum RestorePolicy {
     /** The operator has given the data up. */
     DISCARD;
 
-    /** What the recipe allows. The text of a record contains all its templates. */
+    /** Whether a phase names the directory for replaced data. The text of a record contains all its templates. */
+    public static boolean keepsReplacedData(Recipe.PhaseSpec phase) {
+        return phase.toString().contains("${" + Values.REPLACED_DIR + "}");
+    }
+
+    /** What the recipe allows. */
     public static RestorePolicy of(Recipe recipe) {
         Recipe.PhaseSpec restore = recipe.rollback().get(Phase.RESTORE);
         if (restore == null) {
             return UNGUARDED;
         }
-        if (restore.toString().contains("${" + Values.REPLACED_DIR + "}")
+        if (keepsReplacedData(restore)
                 || restore.actions().stream().allMatch(action -> action.work() instanceof Work.Restore)) {
             return MOVE_ASIDE;
         }

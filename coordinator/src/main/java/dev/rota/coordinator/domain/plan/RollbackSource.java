@@ -25,6 +25,16 @@ public record RollbackSource(String rollout, String hopId, SortedMap<String, Bac
         this(rollout, hopId, restored, List.of());
     }
 
+    /** The source of a hop that reverts nothing, and only joins these nodes to the others. */
+    public static RollbackSource rejoining(List<String> nodes) {
+        return new RollbackSource("", "", new TreeMap<>(), nodes);
+    }
+
+    /** Whether the hop reverts no rollout, and only joins nodes to the others. */
+    public boolean rejoins() {
+        return rollout.isEmpty() && !detached.isEmpty();
+    }
+
     /** Whether the rollback restores backups. */
     public boolean restores() {
         return !restored.isEmpty();

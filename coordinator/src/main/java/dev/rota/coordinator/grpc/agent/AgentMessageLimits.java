@@ -113,6 +113,7 @@ final class AgentMessageLimits {
         text("observation.rollback_obstacle", o.getRollbackObstacle(), 500);
         texts("observation.rollback_versions", o.getRollbackVersionsList(), 64, WORD);
         texts("observation.backups", o.getBackups().getArchivesList(), 2000, VALUE);
+        texts("observation.backups.damaged", o.getBackups().getDamagedList(), 20, VALUE);
         count("observation.smoke.errors", o.getSmoke().getErrorsCount(), 100);
         o.getSmoke()
                 .getErrorsList()

@@ -62,8 +62,8 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                 .findFirst()
                 .map(other -> new Refused(
                         RefusalCode.MIXED_VERSIONS,
-                        node + " has " + release + ", which must not run beside " + other + "; "
-                                + alignment(node, other)));
+                        node + " has " + release + ", which must not run beside " + other,
+                        alignment(node, other)));
     }
 
     /** How a node gets the release of the others. Installing it helps only if the node's data fits. */
@@ -106,8 +106,8 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                         .findFirst())
                 .map(other -> new Refused(
                         RefusalCode.MIXED_VERSIONS,
-                        node + " has " + release + " and missed the full stop, so it must not run beside " + other
-                                + "; " + replacement(node, "nodes with " + other)));
+                        node + " has " + release + " and missed the full stop, so it must not run beside " + other,
+                        replacement(node, "nodes with " + other)));
     }
 
     /** {@code installed} means that the node already has the release. */
@@ -133,7 +133,8 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
                 + (new DataFit(recipe).sharesData() ? cluster : node) + " --data " + release + " --reason TEXT'");
         return new Refused(
                 misfit.problem() == DataFit.Problem.UNFINISHED ? RefusalCode.DATA_HALF_CHANGED : RefusalCode.DATA_UNFIT,
-                misfit.sentence() + "; " + String.join("; ", ways));
+                misfit.sentence(),
+                String.join("; ", ways));
     }
 
     private boolean hasFitPeer(String node) {

@@ -25,7 +25,7 @@ public record DataQuestions(String cluster, List<String> nodes, DataFit fit, Clu
      */
     public record Question(String subject, String problem, List<Option> options, String answers) {
         public Refused refusal() {
-            return new Refused(RefusalCode.DATA_UNKNOWN, problem + "; " + answers);
+            return new Refused(RefusalCode.DATA_UNKNOWN, problem, answers);
         }
     }
 

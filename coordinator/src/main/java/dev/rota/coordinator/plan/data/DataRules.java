@@ -77,11 +77,10 @@ public final class DataRules {
                         && plan.to().compareTo(f.version()) > 0)
                 .map(f -> new Refused(
                         RefusalCode.FINALIZE_PENDING,
-                        "the upgrade to " + f.version() + " has not been finalized; "
-                                + (plan.members().stream()
-                                                .anyMatch(m -> m.version().compareTo(f.version()) > 0)
-                                        ? "Rota cannot do that, because a node already has a later release, so finalize and upgrade the others with the product's own procedure"
-                                        : "run 'rota rollouts finalize " + f.rollout() + "', then plan again")));
+                        "the upgrade to " + f.version() + " has not been finalized",
+                        (plan.members().stream().anyMatch(m -> m.version().compareTo(f.version()) > 0)
+                                ? "Rota cannot do that, because a node already has a later release, so finalize and upgrade the others with the product's own procedure"
+                                : "run 'rota rollouts finalize " + f.rollout() + "', then plan again")));
     }
 
     /** An upgrade must not count a node as done, and succeed, while its migration is in doubt. */
@@ -165,7 +164,7 @@ public final class DataRules {
         Optional<DataState> store = fit.migratesOnce() ? effects.shared() : effects.own(node);
         if (store.filter(s -> s.migratedTo(hop.to())).isPresent()) {
             return Optional.of(new Refused(
-                    RefusalCode.STALE_PLAN, "the migration to " + hop.to() + " has already run; make a new plan"));
+                    RefusalCode.STALE_PLAN, "the migration to " + hop.to() + " has already run", "make a new plan"));
         }
         UnaryOperator<Optional<DataState>> resumed = state -> state.map(s -> s.awaits(DataState.Change.RESTORE)
                         || (!fit.sharesData() && s.awaitsOtherMigration(hop.to()))

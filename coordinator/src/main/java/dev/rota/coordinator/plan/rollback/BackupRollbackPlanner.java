@@ -107,8 +107,8 @@ public final class BackupRollbackPlanner {
             return new Refused(
                     RefusalCode.NO_BACKUP,
                     "no node of " + in.cluster().name() + " has a verified backup of "
-                            + (usable.isEmpty() ? "" : "the shared data of ") + release + " from rollout " + past.id()
-                            + "; 'rota nodes backups' lists the backups");
+                            + (usable.isEmpty() ? "" : "the shared data of ") + release + " from rollout " + past.id(),
+                    "'rota nodes backups' lists the backups");
         }
         // The others depend on the first backup only if they join its node or use its database.
         boolean sourceFirst =
@@ -197,25 +197,25 @@ public final class BackupRollbackPlanner {
     private Optional<Refused> unsuitable() {
         OperationKind kind = past.plan().operation().kind();
         if (kind != OperationKind.UPGRADE && kind != OperationKind.ROLLBACK) {
-            return Optional.of(
-                    new Refused(
-                            RefusalCode.NOTHING_TO_TAKE_BACK,
-                            "rollout " + past.id()
-                                    + " installed no release; 'rota nodes restore NODE' restores a backup under the installed one"));
+            return Optional.of(new Refused(
+                    RefusalCode.NOTHING_TO_TAKE_BACK,
+                    "rollout " + past.id() + " installed no release",
+                    "'rota nodes restore NODE' restores a backup under the installed one"));
         }
         if (request.options().canaries().any() || request.options().mode().equals(Optional.of(Mode.SOFT))) {
             return Optional.of(new Refused(
                     RefusalCode.SOFT_FORBIDDEN,
-                    "restoring backups needs a full stop; plan without --mode soft and --canary"));
+                    "restoring backups needs a full stop",
+                    "plan without --mode soft and --canary"));
         }
         return in.recipe().rollback().containsKey(Phase.RESTORE)
                 ? Optional.empty()
-                : Optional.of(
-                        new Refused(
-                                RefusalCode.NO_WAY_BACK,
-                                "the recipe " + in.recipe().name()
-                                        + " does not define how to restore a backup (rollback: restore)."
-                                        + " 'rota nodes backups' shows the backups; restore them with the product's own procedure"));
+                : Optional.of(new Refused(
+                        RefusalCode.NO_WAY_BACK,
+                        "the recipe " + in.recipe().name()
+                                + " does not define how to restore a backup (rollback: restore)."
+                                + " 'rota nodes backups' shows the backups",
+                        "restore them with the product's own procedure"));
     }
 
     private Optional<Refused> silent() {
@@ -224,9 +224,9 @@ public final class BackupRollbackPlanner {
                 .findFirst()
                 .map(node -> new Refused(
                         RefusalCode.NODE_SILENT,
-                        "the agent of node " + node
-                                + " does not answer; start it, then plan again. If its host is switched off for"
-                                + " good, run 'rota nodes remove " + node + "'"));
+                        "the agent of node " + node + " does not answer",
+                        "start it, then plan again. If its host is switched off for" + " good, run 'rota nodes remove "
+                                + node + "'"));
     }
 
     /** Each node's backup of sound data of the release: the rollout's own, else the newest from another part of the same upgrade. */

@@ -27,13 +27,15 @@ record PreviousRelease(PlanInputs in, Plan undone, InstalledVersions standing, V
         }
         String release = in.recipe().name() + " " + version;
         return Optional.of(new Refused(
-                RefusalCode.RELEASE_MISSING,
-                "the rollback needs " + release + ", which "
-                        + (listed.isEmpty()
-                                ? "is neither in the catalogue nor on disk on " + String.join(", ", lacking)
-                                        + ": add it"
-                                : "was withdrawn: remove it ('rota releases remove " + release + "') and add it again")
-                        + " ('rota releases add " + release + " --file FILE'), then plan again"));
+                        RefusalCode.RELEASE_MISSING,
+                        "the rollback needs " + release + ", which "
+                                + (listed.isEmpty()
+                                        ? "is neither in the catalogue nor on disk on " + String.join(", ", lacking)
+                                                + ": add it"
+                                        : "was withdrawn: remove it ('rota releases remove " + release
+                                                + "') and add it again")
+                                + " ('rota releases add " + release + " --file FILE'), then plan again")
+                .lacking(listed.isEmpty() ? version.text() : ""));
     }
 
     /** {@link Release.ArtifactRef#NONE} if the nodes install it from their disks. */

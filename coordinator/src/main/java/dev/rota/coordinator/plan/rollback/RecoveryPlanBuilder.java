@@ -82,11 +82,11 @@ final class RecoveryPlanBuilder {
     /** Refuses {@code --no-backup} if nodes leave the cluster, because leaving requires a backup from the same rollout. */
     Optional<Refused> backupNeeded() {
         return loss.now() && BatchLayout.joins(in.recipe())
-                ? Optional.of(
-                        new Refused(
-                                RefusalCode.BACKUP_NEEDED,
-                                "nodes of " + in.recipe().name()
-                                        + " must leave and rejoin the cluster, which requires a backup of each; plan without --no-backup"))
+                ? Optional.of(new Refused(
+                        RefusalCode.BACKUP_NEEDED,
+                        "nodes of " + in.recipe().name()
+                                + " must leave and rejoin the cluster, which requires a backup of each",
+                        "plan without --no-backup"))
                 : Optional.empty();
     }
 
@@ -105,7 +105,8 @@ final class RecoveryPlanBuilder {
                                 + " is lost"
                                 + (policy().keeps() ? " to the service (" + policy().effect() + ")" : "")
                                 + earlierLoss(restored).map(more -> "; " + more).orElse("")
-                                + ". To accept that, add --accept-loss; --dry-run shows the plan"));
+                                + ". To accept that, add --accept-loss",
+                        "--dry-run shows the plan"));
     }
 
     /** The loss beyond the backups' times, if a node may have missed writes that its peers took. */

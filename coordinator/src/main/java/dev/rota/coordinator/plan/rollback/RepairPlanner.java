@@ -58,7 +58,7 @@ public final class RepairPlanner {
      * @param untouched the release of each stopped node whose release and data are known to match
      * @param installed the release that rollouts have left on each node, where that is certain
      * @param observations by node; a node without one is not connected
-     * @param failedRollbacks by node, the advice if the old release has failed on its data
+     * @param failedRollbacks by node, why Rota must not start it: the old release has failed on its data, or a restore or a rejoin broke off
      */
     public record Inputs(
             Inventory.Cluster cluster,

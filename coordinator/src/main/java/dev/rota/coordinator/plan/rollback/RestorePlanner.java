@@ -102,7 +102,8 @@ public final class RestorePlanner {
         if (!chosen.get().sharedNode().equals(node) && usesSql()) {
             return new Refused(
                     RefusalCode.NO_BACKUP,
-                    "backup " + chosen.get().hop() + " of " + node + " has no SQL dump; use 'rota nodes restore "
+                    "backup " + chosen.get().hop() + " of " + node + " has no SQL dump",
+                    "use 'rota nodes restore "
                             + chosen.get().sharedNode() + " --backup "
                             + chosen.get().hop() + "'");
         }
@@ -131,7 +132,8 @@ public final class RestorePlanner {
                         RefusalCode.NO_WAY_BACK,
                         "the recipe " + in.recipe().name() + " does not define how to restore a backup (rollback:"
                                 + " restore). 'rota nodes backups " + node
-                                + "' shows its location; restore it with the product's own procedure"));
+                                + "' shows its location",
+                        "restore it with the product's own procedure"));
     }
 
     /** Refuses mixed versions, because all nodes are stopped and then verified against one release. */
@@ -141,8 +143,8 @@ public final class RestorePlanner {
         return versions.size() > 1
                 ? Optional.of(new Refused(
                         RefusalCode.MIXED_VERSIONS,
-                        "the nodes of " + in.cluster().name() + " have different versions " + versions
-                                + "; bring them to one version first, then plan again"))
+                        "the nodes of " + in.cluster().name() + " have different versions " + versions,
+                        "bring them to one version first, then plan again"))
                 : Optional.empty();
     }
 
@@ -150,8 +152,8 @@ public final class RestorePlanner {
         return new Refused(
                 RefusalCode.BACKUP_OF_OTHER_RELEASE,
                 "backup " + s.hop() + " of " + node + " is from version " + s.version() + ", and the installed "
-                        + version + " may not run on it; see 'rota rollback "
-                        + in.cluster().name() + "'");
+                        + version + " may not run on it",
+                "see 'rota rollback " + in.cluster().name() + "'");
     }
 
     /** Explains that there is no backup to restore. */

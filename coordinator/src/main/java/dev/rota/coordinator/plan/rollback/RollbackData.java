@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.RollbackSource;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Decides what a rollback must do to the data of the cluster's present nodes: which backups to restore and which migrations to revert. */
 record RollbackData(PlanInputs in, Plan undone) {
@@ -78,6 +80,10 @@ record RollbackData(PlanInputs in, Plan undone) {
 
     /** Refuses a plan that needs backups which the nodes no longer have. */
     static Refused backupsDeleted(PlanInputs in, String hop, List<String> nodes, Version release) {
+        boolean damaged = nodes.stream()
+                .flatMap(node -> Stream.ofNullable(in.observations().get(node)))
+                .flatMap(seen -> seen.survey().flatMap(Survey::backups).stream())
+                .anyMatch(backups -> backups.damaged().contains(hop));
         Optional<String> reverted = nodes.stream()
                 .filter(node -> !BatchLayout.joins(in.recipe())
                         && !new DataFit(in.recipe()).sharesData()
@@ -91,8 +97,9 @@ record RollbackData(PlanInputs in, Plan undone) {
                 .findFirst();
         return new Refused(
                 RefusalCode.NO_BACKUP,
-                "backup " + hop + " is no longer on " + NameLists.text(nodes)
-                        + "; 'rota nodes backups' lists what is left. If you have a copy, put the archive and its"
+                "backup " + hop + (damaged ? " is damaged or missing on " : " is no longer on ")
+                        + NameLists.text(nodes),
+                "'rota nodes backups' lists what is left. If you have a copy, put the archive and its"
                         + " .sha256 file into backups/" + hop + "/" + (nodes.size() == 1 ? nodes.get(0) : "NODE")
                         + " in the agent's data directory"
                         + reverted.map(node -> ". If " + node + " already has the data of " + release
@@ -147,12 +154,12 @@ record RollbackData(PlanInputs in, Plan undone) {
                         || hop.rollbackPath().readsNewerData()
                         || hop.rollbackPath().whileMixed()
                 ? Optional.empty()
-                : Optional.of(
-                        new Refused(
-                                RefusalCode.DATA_UNFIT,
-                                "a full stop would start " + hop.from() + " on the data that " + hop.to()
-                                        + " has written on " + NameLists.text(newer)
-                                        + ", and the recipe does not say that it can read that (downgrade: true). A soft rollback keeps the data; it needs two serving nodes"));
+                : Optional.of(new Refused(
+                        RefusalCode.DATA_UNFIT,
+                        "a full stop would start " + hop.from() + " on the data that " + hop.to()
+                                + " has written on " + NameLists.text(newer)
+                                + ", and the recipe does not say that it can read that (downgrade: true). A soft rollback keeps the data",
+                        "it needs two serving nodes"));
     }
 
     /** Refuses a rollback that needs mixed versions, if the nodes do not show them. An old node that is down counts while it has a vote. */
@@ -194,8 +201,8 @@ record RollbackData(PlanInputs in, Plan undone) {
     static Refused withoutBackup(List<String> nodes, Version release) {
         return new Refused(
                 RefusalCode.NO_BACKUP,
-                "there is no backup of " + NameLists.text(nodes) + " that " + release
-                        + " can use; stop the product there, run 'rota nodes remove " + nodes.get(0)
+                "there is no backup of " + NameLists.text(nodes) + " that " + release + " can use",
+                "stop the product there, run 'rota nodes remove " + nodes.get(0)
                         + "', and plan again. Afterwards set the node up with " + release + " and add it");
     }
 

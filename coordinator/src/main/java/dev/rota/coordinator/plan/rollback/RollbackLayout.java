@@ -185,6 +185,24 @@ final class RollbackLayout {
         return List.copyOf(batches);
     }
 
+    /** Takes all nodes out before the first one joins, because a product may refuse a join while it lists a member that is away. */
+    List<Batch> rejoin() {
+        all("prepare", List.of(Phase.STAGE), true);
+        boolean afterStop = BatchLayout.backsUpStopped(recipe);
+        if (!afterStop) {
+            all("back up", List.of(Phase.BACKUP), true);
+        }
+        // The node is stopped first, so that the members cannot see it and need not trust it.
+        List<Phase> out = afterStop
+                ? List.of(Phase.DRAIN, Phase.STOP, Phase.BACKUP, Phase.LEAVE, Phase.INSTALL)
+                : List.of(Phase.DRAIN, Phase.STOP, Phase.LEAVE, Phase.INSTALL);
+        // From the first stop to the last join, some node does not serve.
+        nodes.forEach(node -> turn("take out " + node, node, out, node.equals(nodes.get(0))));
+        nodes.forEach(node -> turn("join " + node, node, IN, false));
+        undo();
+        return List.copyOf(batches);
+    }
+
     /** Starts the old release on the current data while the other nodes still serve. */
     private void trial(String node) {
         boolean backedUp = wanted(node, Phase.BACKUP);

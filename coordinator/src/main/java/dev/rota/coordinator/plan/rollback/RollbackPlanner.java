@@ -1,11 +1,11 @@
 package dev.rota.coordinator.plan.rollback;
 
+import com.google.common.collect.Iterables;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -32,6 +32,7 @@ import dev.rota.coordinator.plan.upgrade.ManualSteps;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Scope;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Verdict;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -47,8 +48,6 @@ import java.util.stream.Stream;
  * oldest backup matters and intermediate writes would be lost. Returns a plan or an actionable refusal.
  */
 public final class RollbackPlanner {
-    /** Ends the warning about nodes that another rollout has upgraded. */
-    public static final String STAYS = ", so that release stays there";
 
     private final PlanInputs in;
     private final PlanRequest request;
@@ -56,6 +55,7 @@ public final class RollbackPlanner {
     private final Optional<ShrunkCluster> shrunk;
     private final boolean interrupted;
     private final InstalledVersions standing;
+    private final RollbackData data;
     private final RecoveryPlanBuilder planBuilder;
     private final AvailabilityBounds bounds;
     private final TurnsBuilder places = new TurnsBuilder();
@@ -68,6 +68,7 @@ public final class RollbackPlanner {
         this.in = in;
         this.request = request;
         this.past = past;
+        this.data = new RollbackData(in, past.plan());
         Optional<PlannedHop> last =
                 past.hops().stream().map(RolloutSummary.Done::hop).reduce((a, b) -> b);
         this.shrunk = last.filter(h ->
@@ -131,8 +132,7 @@ public final class RollbackPlanner {
         legs().stream()
                 .skip(1)
                 .filter(leg -> leg.way() == Reversibility.WITH_RESTORE)
-                .forEach(leg -> planBuilder.readAhead(
-                        new RollbackData(in, past.plan()).present(leg.done()).keySet()));
+                .forEach(leg -> planBuilder.readAhead(data.present(leg.done()).keySet()));
         for (Leg leg : legs()) {
             if (!begun) {
                 refused = versionsOf(leg);
@@ -152,8 +152,8 @@ public final class RollbackPlanner {
         return planned.isEmpty()
                 ? new Refused(
                         RefusalCode.NOTHING_TO_TAKE_BACK,
-                        "no node runs a release that rollout " + past.id()
-                                + " installed; there is nothing to roll back")
+                        "no node runs a release that rollout " + past.id() + " installed",
+                        "there is nothing to roll back")
                 : planBuilder
                         .refused(planned, "rolling back rollout " + past.id())
                         .<PlanResult>map(r -> r)
@@ -204,7 +204,7 @@ public final class RollbackPlanner {
 
     private Optional<Refused> noCanaries() {
         return request.options().canaries().any()
-                ? Optional.of(new Refused(RefusalCode.CANARY, "a rollback has no canaries; plan without --canary"))
+                ? Optional.of(new Refused(RefusalCode.CANARY, "a rollback has no canaries", "plan without --canary"))
                 : Optional.empty();
     }
 
@@ -238,11 +238,13 @@ public final class RollbackPlanner {
                         ? refusal(past.verdict())
                         : halfChanged().or(() -> tooOld(past, in.cluster())).or(() -> refusal(past.verdict()));
             case RESTORE ->
-                Optional.of(new Refused(
-                        RefusalCode.RESTORED,
-                        "rollout " + past.id()
-                                + " restored a backup; to get the data it replaced, run 'rota nodes restore NODE --backup "
-                                + past.id() + ".1'"));
+                past.plan().rejoins()
+                        ? nothingToRollBack("only joined nodes to the cluster")
+                        : Optional.of(new Refused(
+                                RefusalCode.RESTORED,
+                                "rollout " + past.id() + " restored a backup",
+                                "to get the data it replaced, run 'rota nodes restore NODE --backup " + past.id()
+                                        + ".1'"));
             case SELF_UPGRADE -> Optional.of(new Refused(RefusalCode.NO_WAY_BACK, Operation.SelfUpgrade.ONE_WAY));
             case FINALIZE -> nothingToRollBack("installed nothing: it finalized an upgrade");
             case REPAIR -> nothingToRollBack("installed nothing: it undid the leftovers of earlier rollouts");
@@ -284,8 +286,8 @@ public final class RollbackPlanner {
                 : Optional.of(new Refused(
                         RefusalCode.VERSIONS_CHANGED,
                         "expected " + done.hop().from() + " or " + done.hop().to() + " on every node after rollout "
-                                + past.id() + ", but " + String.join(", ", strange)
-                                + "; its rollback cannot undo later changes"));
+                                + past.id() + ", but " + String.join(", ", strange),
+                        "its rollback cannot undo later changes"));
     }
 
     private List<Inventory.Node> running(Version version) {
@@ -303,154 +305,217 @@ public final class RollbackPlanner {
                 .toList();
     }
 
+    /** Adds the rollback of one leg to the plan, unless a rule refuses it. */
     private Optional<Refused> add(RolloutSummary.Done done, Reversibility way) {
-        PlannedHop hop = done.hop();
-        PreviousRelease target = new PreviousRelease(in, past.plan(), standing, hop.from());
-        RollbackData data = new RollbackData(in, past.plan());
-        Optional<Refused> refused =
-                target.missing().or(() -> way == Reversibility.REVERSIBLE ? data.unmixed(done) : Optional.empty());
+        PreviousRelease target =
+                new PreviousRelease(in, past.plan(), standing, done.hop().from());
+        Decided decided = decide(done, way);
+        boolean keepsData = way == Reversibility.REVERSIBLE;
+        boolean keepsDataInFullStop = keepsData && decided.mode() == Mode.FULL_STOP;
+        Optional<Refused> refused = target.missing()
+                .or(() -> keepsData ? data.unmixed(done) : Optional.empty())
+                .or(() -> keepsDataInFullStop ? reachesEarlierUpgrade(done) : Optional.empty())
+                .or(() -> softForbidden(done, decided));
         if (refused.isPresent()) {
             return refused;
         }
-        Decided decided = decide(done, way);
-        if (decided.mode() == Mode.FULL_STOP && way == Reversibility.REVERSIBLE) {
-            Verdict ofAll = past.verdict(done, Scope.ALL_NODES);
-            if (ofAll.reversibility() != Reversibility.REVERSIBLE) {
-                return Optional.of(new Refused(
-                        RefusalCode.NO_WAY_BACK,
-                        hop.rollbackPath().endsAtDrain()
-                                ? ofAll.why()
-                                : "a full stop would also roll back nodes that ran " + hop.to() + " before rollout "
-                                        + past.id() + ", and " + hop.from() + " cannot run on their data"));
-            }
+
+        List<String> turns = turnOrder(done, decided.mode());
+        Backups backups = keepsData ? Backups.NONE : backups(done, turns);
+        refused = keepsData ? Optional.empty() : insufficient(done, backups);
+        if (refused.isPresent()) {
+            return refused;
         }
-        if (decided.mode() == Mode.FULL_STOP && request.options().mode().equals(Optional.of(Mode.SOFT))) {
-            return Optional.of(new Refused(
-                    RefusalCode.SOFT_FORBIDDEN,
-                    "a soft rollback to " + hop.from() + " is not possible: "
-                            + decided.reasons()
-                                    .get(decided.reasons().size() - 1)
-                                    .sentence()));
+
+        List<String> order = withRestoredNodeLast(done, turns, backups);
+        RollbackSource source = source(done, order, backups);
+        refused = lastNodeOutside(order)
+                .or(() -> deletedBackups(done, source))
+                .or(() -> decided.mode() == Mode.SOFT ? tooTight() : Optional.empty())
+                .or(() -> keepsDataInFullStop
+                        ? data.withoutPeers(done, startOnOwnData(order, source))
+                        : Optional.empty());
+        if (refused.isEmpty()) {
+            layOut(done, decided, order, source, target);
         }
-        boolean first = planned.isEmpty();
-        RollbackOrder turns = new RollbackOrder(in, past.plan(), done);
+        return refused;
+    }
+
+    /** A full stop rolls back every node, also those that an earlier rollout has upgraded. */
+    private Optional<Refused> reachesEarlierUpgrade(RolloutSummary.Done done) {
+        Verdict ofAll = past.verdict(done, Scope.ALL_NODES);
+        if (ofAll.reversibility() == Reversibility.REVERSIBLE) {
+            return Optional.empty();
+        }
+        PlannedHop hop = done.hop();
+        return Optional.of(new Refused(
+                RefusalCode.NO_WAY_BACK,
+                hop.rollbackPath().endsAtDrain()
+                        ? ofAll.why()
+                        : "a full stop would also roll back nodes that ran " + hop.to() + " before rollout " + past.id()
+                                + ", and " + hop.from() + " cannot run on their data"));
+    }
+
+    private Optional<Refused> softForbidden(RolloutSummary.Done done, Decided decided) {
+        boolean softRequested = request.options().mode().equals(Optional.of(Mode.SOFT));
+        if (!softRequested || decided.mode() == Mode.SOFT) {
+            return Optional.empty();
+        }
+        return Optional.of(new Refused(
+                RefusalCode.SOFT_FORBIDDEN,
+                "a soft rollback to " + done.hop().from() + " is not possible: "
+                        + decided.reasons().get(decided.reasons().size() - 1).sentence()));
+    }
+
+    /** The nodes that take part. Those outside the cluster go first, because they serve nobody. */
+    private List<String> turnOrder(RolloutSummary.Done done, Mode mode) {
         List<Inventory.Node> nodes = in.cluster().nodes();
-        if (decided.mode() == Mode.SOFT) {
-            nodes = first
+        if (mode == Mode.SOFT) {
+            // Only the first leg can be compared with what the nodes run now.
+            nodes = planned.isEmpty()
                     ? changed(done)
                     : nodes.stream()
                             .filter(n -> done.changed().contains(n.name()))
                             .toList();
         }
-        List<String> order = turns.of(nodes, decided.mode() == Mode.SOFT);
         List<String> detached = detached();
-        order = order.stream()
-                .sorted(Comparator.comparing(n -> !detached.contains(n)))
+        return new RollbackOrder(in, past.plan(), done)
+                .of(nodes, mode == Mode.SOFT).stream()
+                        .sorted(Comparator.comparing(n -> !detached.contains(n)))
+                        .toList();
+    }
+
+    /**
+     * The backups of a leg.
+     *
+     * @param spared the nodes whose backup was deleted, but whose data the upgrade has not changed
+     */
+    private record Backups(SortedMap<String, RollbackSource.Backup> restored, List<String> spared) {
+        static final Backups NONE = new Backups(Collections.emptySortedMap(), List.of());
+    }
+
+    private Backups backups(RolloutSummary.Done done, List<String> order) {
+        SortedMap<String, RollbackSource.Backup> restored =
+                new TreeMap<>(data.restored(done, order, planBuilder.canShrink()));
+        List<String> spared = data.deleted(done.id(), restored).stream()
+                .filter(node -> !planBuilder.canShrink() && data.needsNoRestore(done, node))
                 .toList();
-        SortedMap<String, RollbackSource.Backup> restored = new TreeMap<>();
-        if (way == Reversibility.WITH_RESTORE) {
-            restored.putAll(data.restored(done, order, planBuilder.canShrink()));
-            Optional<Refused> uncovered = data.uncovered(done, restored.keySet(), planBuilder.canShrink());
-            if (uncovered.isPresent()) {
-                return uncovered;
-            }
-            List<String> spared = data.deleted(done.id(), restored).stream()
-                    .filter(node -> !planBuilder.canShrink() && data.needsNoRestore(done, node))
-                    .toList();
-            spared.forEach(restored::remove);
-            if (restored.isEmpty()) {
-                return running(hop.from()).size() == nodes.size()
-                        ? nothingToRollBack("has left no node with the release or the data of " + hop.to())
-                        : Optional.of(RollbackData.backupsDeleted(in, done.id(), spared, hop.from()));
-            }
-            if (planBuilder.canShrink()) {
-                order = lastOf(order, restored.firstKey());
-            } else if (in.recipe().installation().sql().isPresent()) {
-                order = lastOf(
-                        order,
-                        past.plan()
-                                .sharedBackupNode(hop)
-                                .filter(restored::containsKey)
-                                .orElse(restored.firstKey()));
-            }
+        spared.forEach(restored::remove);
+        return new Backups(restored, spared);
+    }
+
+    private Optional<Refused> insufficient(RolloutSummary.Done done, Backups backups) {
+        Set<String> covered = new TreeSet<>(backups.restored().keySet());
+        covered.addAll(backups.spared());
+        Optional<Refused> uncovered = data.uncovered(done, covered, planBuilder.canShrink());
+        if (uncovered.isPresent() || !backups.restored().isEmpty()) {
+            return uncovered;
         }
-        if (detached.contains(order.get(order.size() - 1))) {
-            return Optional.of(new Refused(
-                    RefusalCode.MEMBERS_DISAGREE,
-                    "the backup to restore is on " + order.get(order.size() - 1)
-                            + ", which is outside the cluster; start it and join it to the others, then plan again"));
+        boolean allAreBack =
+                running(done.hop().from()).size() == in.cluster().nodes().size();
+        return allAreBack
+                ? nothingToRollBack("has left no node with the release or the data of "
+                        + done.hop().to())
+                : Optional.of(RollbackData.backupsDeleted(
+                        in, done.id(), backups.spared(), done.hop().from()));
+    }
+
+    /** The node that stops last starts first, so it must be the one that restores what the others join or share. */
+    private List<String> withRestoredNodeLast(RolloutSummary.Done done, List<String> order, Backups backups) {
+        SortedMap<String, RollbackSource.Backup> restored = backups.restored();
+        if (restored.isEmpty()) {
+            return order;
         }
-        List<String> outside = detached;
-        if (first && interrupted && way == Reversibility.WITH_RESTORE && planBuilder.canShrink()) {
-            // No member serves that the others could leave through. Restoring a node's own backup also takes it out of
-            // the cluster.
-            outside = order.subList(0, order.size() - 1);
-            restored.putAll(data.present(done));
+        if (planBuilder.canShrink()) {
+            return lastOf(order, restored.firstKey());
         }
-        List<String> deleted = data.deleted(done.id(), restored);
-        if (!deleted.isEmpty()) {
-            return Optional.of(RollbackData.backupsDeleted(in, done.id(), deleted, hop.from()));
+        if (in.recipe().installation().sql().isPresent()) {
+            return lastOf(
+                    order,
+                    past.plan()
+                            .sharedBackupNode(done.hop())
+                            .filter(restored::containsKey)
+                            .orElse(restored.firstKey()));
         }
-        Optional<Refused> tight = decided.mode() == Mode.SOFT ? tooTight() : Optional.empty();
-        if (tight.isPresent()) {
-            return tight;
+        return order;
+    }
+
+    private RollbackSource source(RolloutSummary.Done done, List<String> order, Backups backups) {
+        boolean cannotLeave =
+                planned.isEmpty() && interrupted && !backups.restored().isEmpty() && planBuilder.canShrink();
+        if (!cannotLeave) {
+            return new RollbackSource(past.id(), done.id(), backups.restored(), detached());
         }
-        List<String> unchecked = first
+        // No member serves that the others could leave through. Restoring a node's own backup also takes it out.
+        SortedMap<String, RollbackSource.Backup> restored = new TreeMap<>(backups.restored());
+        restored.putAll(data.present(done));
+        return new RollbackSource(past.id(), done.id(), restored, order.subList(0, order.size() - 1));
+    }
+
+    private Optional<Refused> lastNodeOutside(List<String> order) {
+        String last = Iterables.getLast(order);
+        return detached().contains(last)
+                ? Optional.of(new Refused(
+                        RefusalCode.MEMBERS_DISAGREE,
+                        "the backup to restore is on " + last + ", which is outside the cluster",
+                        "start it and join it to the others, then plan again"))
+                : Optional.empty();
+    }
+
+    private Optional<Refused> deletedBackups(RolloutSummary.Done done, RollbackSource source) {
+        List<String> deleted = data.deleted(done.id(), source.restored());
+        return deleted.isEmpty()
+                ? Optional.empty()
+                : Optional.of(RollbackData.backupsDeleted(
+                        in, done.id(), deleted, done.hop().from()));
+    }
+
+    /** When the cluster is shrunk, all nodes but the last get their data by joining it. */
+    private List<String> startOnOwnData(List<String> order, RollbackSource source) {
+        return planBuilder.strategy(source) == FullStop.SHRINK ? List.of(Iterables.getLast(order)) : order;
+    }
+
+    private void layOut(
+            RolloutSummary.Done done,
+            Decided decided,
+            List<String> order,
+            RollbackSource source,
+            PreviousRelease target) {
+        PlannedHop hop = done.hop();
+        boolean keepsData = source.restored().isEmpty();
+        // The recipe's check expects the new release, in service.
+        List<String> unchecked = planned.isEmpty()
                 ? Stream.concat(running(hop.from()).stream().map(Inventory.Node::name), past.drained().stream())
                         .toList()
                 : List.of();
-        List<String> taking = order;
-        List<String> staying = running(hop.to()).stream()
-                .map(Inventory.Node::name)
-                .filter(n -> !taking.contains(n))
-                .toList();
-        if (!staying.isEmpty()) {
-            warnings.add(
-                    "rollout " + past.id() + " did not install " + hop.to() + " on " + NameLists.text(staying) + STAYS);
-        }
-        RollbackSource rollbackSource = new RollbackSource(past.id(), done.id(), restored, outside);
-        List<String> onOwnData = planBuilder.strategy(rollbackSource) == FullStop.SHRINK
-                ? order.subList(order.size() - 1, order.size())
-                : order;
-        Optional<Refused> unreadable = decided.mode() == Mode.FULL_STOP && way == Reversibility.REVERSIBLE
-                ? data.withoutPeers(done, onOwnData)
-                : Optional.empty();
-        if (unreadable.isPresent()) {
-            return unreadable;
-        }
-        Set<String> reverted = data.reverted(done, order, restored.keySet(), !staying.isEmpty());
-        boolean keptInFullStop = decided.mode() == Mode.FULL_STOP && way == Reversibility.REVERSIBLE;
-        List<Plan.Batch> own = planBuilder.layout(
-                decided.mode(),
-                order,
-                rollbackSource,
-                unchecked,
-                reverted,
-                target.source(),
-                keptInFullStop ? trial(done, order, reverted) : Optional.empty());
+        boolean othersKeepNewRelease = running(hop.to()).stream().anyMatch(n -> !order.contains(n.name()));
+        Set<String> reverted = data.reverted(done, order, source.restored().keySet(), othersKeepNewRelease);
+        Optional<String> triedFirst =
+                keepsData && decided.mode() == Mode.FULL_STOP ? trial(done, order, reverted) : Optional.empty();
+        List<Plan.Batch> own =
+                planBuilder.layout(decided.mode(), order, source, unchecked, reverted, target.source(), triedFirst);
+
         int start = batches.size();
         manualSteps(done, start + ManualSteps.firstEffect(own));
         if (decided.mode() == Mode.SOFT) {
-            places.add(turns.explained(order), start, own, false);
+            places.add(new RollbackOrder(in, past.plan(), done).explained(order), start, own, false);
         }
         batches.addAll(own);
+        RollbackPath forwardAgain = new RollbackPath(
+                keepsData ? List.of() : hop.rollbackPath().steps(), Optional.of(hop.artifact()), keepsData);
         planned.add(new PlannedHop(
                 in.spelling(hop.to()),
                 in.spelling(hop.from()),
                 start,
                 decided.mode(),
-                planBuilder.strategy(rollbackSource),
+                planBuilder.strategy(source),
                 decided.reasons(),
                 List.of(),
                 hop.from().compareTo(hop.to()) < 0,
                 target.artifact(),
-                planBuilder.undo(restored),
-                new RollbackPath(
-                        restored.isEmpty() ? List.of() : hop.rollbackPath().steps(),
-                        Optional.of(hop.artifact()),
-                        restored.isEmpty()),
-                Optional.of(rollbackSource)));
-        return Optional.empty();
+                planBuilder.undo(source.restored()),
+                forwardAgain,
+                Optional.of(source)));
     }
 
     /** The node that proves, before a second one stops, that the old release starts on the current data. Warns if none can. */
@@ -513,7 +578,7 @@ public final class RollbackPlanner {
             return new Decided(Mode.FULL_STOP, looked);
         }
         boolean soft = way == Reversibility.REVERSIBLE && hop.mode() == Mode.SOFT;
-        if (soft && new RollbackData(in, past.plan()).revertsUnderOthers(done)) {
+        if (soft && data.revertsUnderOthers(done)) {
             looked.add(new Reason(
                     Code.TAKES_BACK,
                     "every node reverts the migration, and the others would still use the shared data with " + hop.to(),
@@ -552,11 +617,11 @@ public final class RollbackPlanner {
     private Optional<Refused> tooTight() {
         int total = in.cluster().nodes().size();
         if (bounds.maxUnavailable() < 1) {
-            return Optional.of(
-                    new Refused(
-                            RefusalCode.MAX_UNAVAILABLE,
-                            "--max-unavailable " + bounds.max()
-                                    + " is too low: a soft rollback takes one node out of service at a time; allow 1, or use --mode full-stop"));
+            return Optional.of(new Refused(
+                    RefusalCode.MAX_UNAVAILABLE,
+                    "--max-unavailable " + bounds.max()
+                            + " is too low: a soft rollback takes one node out of service at a time",
+                    "allow 1, or use --mode full-stop"));
         }
         return total - 1 < bounds.minServing()
                 ? Optional.of(new Refused(

@@ -131,10 +131,11 @@ final class HopPlanner {
             Optional<Release> target = in.release(hop.to());
             if (target.isEmpty()) {
                 return new Refused(
-                        RefusalCode.PATH_FORBIDDEN,
-                        "the upgrade path includes " + hop.to()
-                                + ", which is not in the catalogue: add it ('rota releases add "
-                                + in.recipe().name() + " " + hop.to() + " --file FILE'), then plan again");
+                                RefusalCode.PATH_FORBIDDEN,
+                                "the upgrade path includes " + hop.to()
+                                        + ", which is not in the catalogue: add it ('rota releases add "
+                                        + in.recipe().name() + " " + hop.to() + " --file FILE'), then plan again")
+                        .lacking(hop.to().text());
             }
             Optional<Refused> refused = add(
                     hop, target.get(), hop.to().equals(hops.get(hops.size() - 1).to()));

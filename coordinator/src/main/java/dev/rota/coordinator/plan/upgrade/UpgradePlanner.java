@@ -93,7 +93,8 @@ public final class UpgradePlanner {
         }
         PathResult path = spread.path(from, to, upgrade.allowDowngrade());
         if (path instanceof PathResult.Refused refused) {
-            return new Refused(refused.code(), refused.sentence());
+            return new Refused(refused.code(), refused.sentence())
+                    .lacking(refused.instead().stream().findFirst().orElse(""));
         }
         List<Hop> hops = ((PathResult.Found) path)
                 .hops().stream()

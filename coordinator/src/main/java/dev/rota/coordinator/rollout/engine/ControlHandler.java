@@ -108,6 +108,9 @@ final class ControlHandler {
         if (s.status() instanceof Held h && h.asked().isEmpty()) {
             return new Accepted(s.with(h.with(Optional.of(pausing))));
         }
+        if (s.status() instanceof Unconfirmed u && u.asked().isEmpty()) {
+            return new Accepted(s.with(new Unconfirmed(u.open(), u.since(), Optional.of(pausing))));
+        }
         if (s.status() instanceof WaitingForCalendar) {
             return new Accepted(s.with(new Paused(e.by(), e.at())));
         }
@@ -121,6 +124,17 @@ final class ControlHandler {
                     CalendarGate.waited(s)
                             ? BackupFreshness.resume(CalendarGate.open(s) ? on : StepScheduler.open(on), now)
                             : StepScheduler.open(on));
+        }
+        if (s.status() instanceof Unconfirmed u) {
+            boolean pauseRequested =
+                    u.asked().filter(stopping -> !stopping.abort()).isPresent();
+            return pauseRequested
+                    ? new Accepted(s.with(new Unconfirmed(u.open(), u.since(), Optional.empty())))
+                    : new Rejected(
+                            RefusalCode.NOT_NOW,
+                            "rollout " + s.id()
+                                    + " waits for manual steps, and continues when they are confirmed; see 'rota why "
+                                    + s.id() + "'");
         }
         if (s.status() instanceof WaitingForCalendar b) {
             return new Rejected(

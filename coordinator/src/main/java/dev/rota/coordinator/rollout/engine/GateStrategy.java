@@ -43,6 +43,10 @@ public sealed interface GateStrategy permits StepGate, TurnGate {
 
     /** The same for the gate before the first turn of a soft plan. */
     static List<GateProblem> forecast(Plan plan, SortedMap<String, NodeObservation> survey) {
+        if (plan.rejoins()) {
+            // A node that is no member has no such gate.
+            return List.of();
+        }
         PlannedHop hop = plan.hops().get(0);
         return plan.first(hop, Phase.STOP).stream()
                 .filter(batch -> hop.mode() == Mode.SOFT)

@@ -548,12 +548,19 @@ final class HealthGate {
         }
     }
 
+    /** A node can rejoin in the middle of an upgrade, while the others run two releases. */
+    private boolean keptByRejoin(String other, Version running) {
+        return plan.rejoins()
+                && members.containsKey(other)
+                && state.versionBefore(other).equals(running);
+    }
+
     private void versionsKnown() {
         SortedMap<String, Version> strange = new TreeMap<>();
         view.values().stream()
                 .filter(o -> !state.passedOver(o.node()))
                 .forEach(o -> o.version()
-                        .filter(v -> !v.equals(hop.from()) && !v.equals(hop.to()))
+                        .filter(v -> !v.equals(hop.from()) && !v.equals(hop.to()) && !keptByRejoin(o.node(), v))
                         .ifPresent(v -> strange.put(o.node(), v)));
         strange.forEach((n, v) -> add(
                 HoldCode.VERSION_WRONG,

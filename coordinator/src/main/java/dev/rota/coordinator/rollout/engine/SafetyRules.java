@@ -194,7 +194,9 @@ public final class SafetyRules {
         String why = "";
         if (!(before.node(n) instanceof Gating g && g.purpose() == GatePurpose.LEAVE)) {
             why = "without passing its gate";
-        } else if (!before.facts().backedUp().contains(n) && joinComes(before, n)) {
+        } else if (!before.facts().backedUp().contains(n)
+                && joinComes(before, n)
+                && !before.hop().detached().contains(n)) {
             why = "without a verified backup, although it must rejoin";
         }
         return why.isEmpty()
@@ -347,7 +349,10 @@ public final class SafetyRules {
             }
         }
         boolean continues = after.currentBatch().filter(Plan.Batch::undoes).isEmpty();
-        if (after.batch() > before.batch() && !after.rollbacks().isEmpty() && continues) {
+        // An abort before the installation rolls the node back as soon as that batch is reached.
+        boolean abortedOnArrival = before.rollbacks().isEmpty()
+                && after.rollbacks().keySet().stream().allMatch(node -> EarlyAbort.canStartAgain(after, node));
+        if (after.batch() > before.batch() && !after.rollbacks().isEmpty() && continues && !abortedOnArrival) {
             return broken(15, after, "the rollout would continue although a node was rolled back");
         }
         boolean sameBatch = after.batch() == before.batch();

@@ -98,6 +98,9 @@ public final class SkipRules {
         if (!s.plan().operation().operatesProduct() && SelfUpgradeRules.runsCoordinator(s.plan(), node)) {
             return Optional.of(node + " runs a coordinator, and all coordinators must be upgraded before the agents");
         }
+        if (s.plan().rejoins()) {
+            return Optional.of("the rollout is only to make " + node + " a member again; retry it, or abort it");
+        }
         if (s.plan().runsSql(s.hop())) {
             return Optional.of("the hop changes the shared database, so no node may stay behind");
         }

@@ -61,7 +61,14 @@ final class StepScheduler {
                 s = CalendarGate.wait(s, bar.get(), now);
                 continue;
             }
-            s = startReady(s, batch.get(), now);
+            if (EarlyAbort.onlyBackedUp(s)) {
+                if (s.nodes().values().stream().anyMatch(NodeState.Working.class::isInstance)) {
+                    return s;
+                }
+                s = abort(s, s.status().asked().orElseThrow().by(), now);
+                continue;
+            }
+            s = startReady(EarlyAbort.beforeInstall(s, now), batch.get(), now);
             if (s.status() instanceof RolloutStatus.Held) {
                 return held(ParallelTurnRules.afterFailure(s, now), now);
             }
@@ -204,7 +211,9 @@ final class StepScheduler {
         boolean all = s.rollbacks().values().stream().anyMatch(NodeRollback::all);
         boolean done = s.rollbacks().keySet().stream().allMatch(s.facts()::serving)
                 && NodeRollbackSteps.next(s).isEmpty();
-        if (!done && s.status() instanceof RolloutStatus.Stopping st && st.abort()) {
+        // A release that was never installed has not failed.
+        boolean onlyStartedAgain = s.rollbacks().keySet().stream().allMatch(node -> EarlyAbort.canStartAgain(s, node));
+        if ((!done || onlyStartedAgain) && s.status() instanceof RolloutStatus.Stopping st && st.abort()) {
             return new RolloutStatus.Aborted(st.by(), now);
         }
         return new RolloutStatus.RolledBack(first.by(), now, all);

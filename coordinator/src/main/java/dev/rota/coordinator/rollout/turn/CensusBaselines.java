@@ -66,13 +66,11 @@ public final class CensusBaselines {
         return s.plan().monitoringPolicy().takesCensus() && s.rollbacks().isEmpty();
     }
 
-    /** Whether a take-out gate needs a census, because the last gate has not left a baseline on which all members agree. */
+    /** Whether a take-out gate needs a census. It does not if the previous gate has left a baseline on which all members agree. */
     static boolean dueAtTakeOut(RolloutState s, String node) {
-        return active(s)
-                && (of(s, node)
-                                .filter(baseline -> baseline.batch() == s.batch())
-                                .isEmpty()
-                        || uneven(s, node));
+        boolean hasCurrentBaseline =
+                of(s, node).filter(baseline -> baseline.batch() == s.batch()).isPresent();
+        return active(s) && (!hasCurrentBaseline || uneven(s, node));
     }
 
     /** Whether a member has lacked an item of the node's baseline. */
@@ -82,10 +80,13 @@ public final class CensusBaselines {
 
     /** Whether a take-out gate must observe once more, to tell a difference between members from ordinary use. */
     public static boolean unconfirmed(RolloutState s, String node, Gating gate, Instant now) {
-        return gate.passingSince()
-                .map(since -> now.isBefore(since.plus(CONFIRMATION))
-                        && MemberDifferences.any(queries(s, node), Mark.UNEVEN_TWICE))
-                .orElseGet(() -> MemberDifferences.any(queries(s, node), Mark.UNEVEN_ONCE, Mark.UNEVEN_TWICE));
+        if (gate.passingSince().isEmpty()) {
+            return MemberDifferences.any(queries(s, node), Mark.UNEVEN_ONCE, Mark.UNEVEN_TWICE);
+        }
+        // A busy cluster always has some new difference, so only one that was seen twice keeps the gate waiting, and
+        // not for long.
+        boolean withinLimit = now.isBefore(gate.passingSince().get().plus(CONFIRMATION));
+        return withinLimit && MemberDifferences.any(queries(s, node), Mark.UNEVEN_TWICE);
     }
 
     /** Takes the baseline of a node at its take-out gate. */
@@ -186,36 +187,48 @@ public final class CensusBaselines {
         return taken;
     }
 
-    /**
-     * What a recovery must leave: the items that the node had before the rollout that is undone, and still has. A node that is down after
-     * a full stop gets back all that it had if its backup is restored. Without that rollout, only the host is compared.
-     */
+    /** The items that a node must have after a recovery. */
     private static Map<String, Census> recovered(
             RolloutState s, String node, SortedMap<String, Census> now, Optional<RolloutState> origin) {
-        Optional<RolloutState> undone =
-                origin.filter(r -> r.hop().firstBatch() == 0 && r.census().containsKey(node));
-        if (undone.isEmpty()) {
-            return origin.isPresent() ? Map.of() : now.subMap(Census.HOST, Census.HOST + "\0");
+        // A restore or a repair undoes no rollout, so nothing says what the product should have. The host must not
+        // change.
+        if (origin.isEmpty()) {
+            return now.subMap(Census.HOST, Census.HOST + "\0");
         }
-        RolloutState r = undone.get();
-        Map<String, Census> had = queries(r, node);
+        RolloutState undone = origin.get();
+        // A baseline from a later hop describes another release than the one to which the node returns.
+        if (undone.hop().firstBatch() != 0 || !undone.census().containsKey(node)) {
+            return Map.of();
+        }
         if (now.isEmpty()) {
+            // The node is down. Only a backup from a full stop is certain to have all that the node had.
             boolean restores = s.plan().batches().stream().anyMatch(batch -> batch.has(Phase.RESTORE));
-            return restores && r.hop().mode() == Mode.FULL_STOP ? had : Map.of();
+            return restores && undone.hop().mode() == Mode.FULL_STOP ? queries(undone, node) : Map.of();
         }
-        // The backup may be that of the first turn.
-        Map<String, Census> first = r.plan().groupOf(node).nodes().stream()
-                .flatMap(n -> of(r, n).stream())
+        return survivors(undone, node, now);
+    }
+
+    /** The items that the node had before the rollout and still has. Users may have deleted the others since. */
+    private static Map<String, Census> survivors(RolloutState undone, String node, Map<String, Census> now) {
+        Map<String, Census> beforeOwnTurn = queries(undone, node);
+        // The restored backup may be that of the first turn, which lacks the shared items that were created after it.
+        Map<String, Census> beforeFirstTurn = undone.plan().groupOf(node).nodes().stream()
+                .flatMap(member -> of(undone, member).stream())
                 .min(Comparator.comparingInt(CensusBaseline::batch))
                 .<Map<String, Census>>map(CensusBaseline::queries)
-                .orElse(had);
+                .orElse(beforeOwnTurn);
         Map<String, Census> kept = new TreeMap<>();
-        had.forEach((query, census) -> Optional.ofNullable(now.get(query))
-                .ifPresent(current -> kept.put(
+        beforeOwnTurn.forEach((query, had) -> {
+            Census current = now.get(query);
+            Census inBackup = beforeFirstTurn.getOrDefault(query, had);
+            if (current != null) {
+                kept.put(
                         query,
-                        census.with(census.stream()
-                                .filter(item -> has(current, item)
-                                        && (!item.shared() || has(first.getOrDefault(query, census), item)))))));
+                        had.with(had.stream()
+                                .filter(item -> has(current, item))
+                                .filter(item -> !item.shared() || has(inBackup, item))));
+            }
+        });
         return kept;
     }
 

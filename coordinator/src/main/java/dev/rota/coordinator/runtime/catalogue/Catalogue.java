@@ -14,6 +14,7 @@ import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notes.text.Document;
 import dev.rota.coordinator.notes.text.SourceText;
+import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
@@ -271,12 +272,12 @@ public final class Catalogue {
                     .map(r -> r.version().text())
                     .toList();
             String newest = String.join(", ", known.subList(Math.max(0, known.size() - NAMED), known.size()));
-            throw new Refusal(
-                    Kind.NOT_FOUND,
-                    RefusalCode.NO_RELEASE,
-                    "there is no release " + version + " of " + product + " in the catalogue"
-                            + (known.isEmpty() ? "" : " (newest: " + newest + ")")
-                            + "; add it with 'rota releases add " + product + " " + version + " --file FILE'");
+            throw Refusal.of(new PlanResult.Refused(
+                            RefusalCode.NO_RELEASE,
+                            "there is no release " + version + " of " + product + " in the catalogue"
+                                    + (known.isEmpty() ? "" : " (newest: " + newest + ")"),
+                            "add it with 'rota releases add " + product + " " + version + " --file FILE'")
+                    .lacking(version.toString()));
         }
         return release.get();
     }

@@ -609,6 +609,12 @@ public final class Dispatcher {
         v.put(
                 Values.HOP_RESTORE,
                 hop.rollbackOf().filter(RollbackSource::restores).isPresent() ? "yes" : "");
+        if (plan.rejoins()) {
+            plan.members().stream()
+                    .filter(member -> !hop.detached().contains(member.node()))
+                    .findFirst()
+                    .ifPresent(peer -> v.put(Values.HOP_REJOIN, peer.member()));
+        }
         v.put(Values.BACKUP_SHARED, plan.sharedBackupNode(hop).equals(Optional.of(node)) ? "yes" : "");
         if (!plan.options().image().isEmpty()) {
             v.put(ImageNames.NAMED, plan.options().image());

@@ -32,7 +32,8 @@ final class RollbackStepRequests {
         Supplier<ClusterData> data = () -> DataRecords.of(state, rollout.plan().cluster());
         Stream<String> undone = rollout.plan().hops().stream()
                 .flatMap(hop -> hop.rollbackOf().stream())
-                .map(RollbackSource::rollout);
+                .map(RollbackSource::rollout)
+                .filter(id -> !id.isEmpty());
         Stream<String> needed =
                 phase == Phase.CLEANUP ? DataRecords.neededAfter(state, rollout).stream() : Stream.empty();
         Stream<String> overtaken = state.rollouts().values().stream()

@@ -76,6 +76,14 @@ public final class DriftAcceptance {
     public record Statement(boolean restored, boolean unchanged, Optional<Version> format, boolean finalized) {
         public static final Statement NONE = new Statement(false, false, Optional.empty(), false);
 
+        /** The statement of {@code --data}, whose value is empty, {@code unchanged} or a valid version. */
+        public static Statement ofData(String data, boolean finalized) {
+            boolean unchanged = data.equals("unchanged");
+            Optional<Version> format =
+                    data.isEmpty() || unchanged ? Optional.empty() : Optional.of(Version.parse(data));
+            return new Statement(false, unchanged, format, finalized);
+        }
+
         /** Whether it holds without a running release to refer to. */
         boolean explicit() {
             return unchanged || format.isPresent();

@@ -147,9 +147,19 @@ public final class Repairs {
                 failedRollbacks(cluster, chosen)));
     }
 
-    /** Advice for each node whose last start was in a rollback that failed there, or whose restore was interrupted before the start. */
+    /** Advice for each node whose last start was in a rollback that failed there, or whose restore or rejoin was interrupted. */
     private Map<String, String> failedRollbacks(Inventory.Cluster cluster, List<Compensation> chosen) {
         Map<String, String> advice = new HashMap<>();
+        chosen.stream()
+                .filter(c -> c.phase() == Phase.STOP
+                        && state.get()
+                                .rollout(c.rollout())
+                                .filter(r -> r.plan().rejoins())
+                                .isPresent())
+                .forEach(c -> advice.put(
+                        c.node(),
+                        "rollout " + c.rollout() + " did not finish the rejoin of " + c.node()
+                                + ", whose data may not fit its release"));
         Optional<String> unfinished = state.get().inOrder().stream()
                 .filter(r -> r.plan().cluster().equals(cluster.name())
                         && !r.plan().operation().keepsReleaseAndData())

@@ -136,18 +136,8 @@ public final class ServiceDoctor {
                     .filter(r -> r.status().ended())
                     .ifPresent(r -> CensusResult.stillMissing(r, report.nodes())
                             .forEach(loss -> warnings.add("since rollout " + r.id() + ": " + loss)));
+            membership(inService);
             if (inService.size() == cluster.nodes().size()) {
-                MembershipCheck.disagreements(cluster, report.nodes()).stream()
-                        .limit(1)
-                        .forEach(sentence -> add(
-                                "",
-                                HoldCode.MEMBERS_DISAGREE,
-                                sentence,
-                                "see 'rota nodes " + cluster.name()
-                                        + "', and join the missing nodes with the product's own commands"
-                                        + (mixed(cluster, report).isPresent()
-                                                ? "; if their releases cannot run together, first bring them to one with its own procedure"
-                                                : "")));
                 report.probeFailure()
                         .ifPresent(cause -> add(
                                 "",
@@ -156,6 +146,23 @@ public final class ServiceDoctor {
                                 "check the service and the probe's target"));
             }
             return new Result(List.copyOf(findings), List.copyOf(warnings), Optional.of(report));
+        }
+
+        private void membership(List<String> inService) {
+            List<String> disagreements = MembershipCheck.disagreements(inService, report.nodes());
+            if (disagreements.isEmpty()) {
+                return;
+            }
+            Optional<String> partition = MembershipCheck.partition(cluster, report.nodes());
+            String advice = "see 'rota nodes " + cluster.name()
+                    + "', and join the missing nodes with the product's own commands"
+                    + (partition.isPresent()
+                            ? "; the nodes that join may lose what only they have, so back them up first"
+                            : "")
+                    + (mixed(cluster, report).isPresent()
+                            ? "; if their releases cannot run together, first bring them to one with its own procedure"
+                            : "");
+            add("", HoldCode.MEMBERS_DISAGREE, partition.orElse(disagreements.get(0)), advice);
         }
 
         private void configuration() {
@@ -222,6 +229,10 @@ public final class ServiceDoctor {
                             "fix the cause before the next upgrade; --timeout gives a slow check more time"));
             o.survey().ifPresent(survey -> {
                 survey.warnings().forEach(warning -> warnings.add(node + ": " + warning));
+                survey.backups().stream()
+                        .flatMap(backups -> backups.damaged().stream())
+                        .forEach(hop -> warnings.add(node + ": backup " + hop
+                                + " is damaged, and no rollback will use it; see 'rota nodes backups " + node + "'"));
                 if (!survey.rollbackObstacle().isEmpty()) {
                     warnings.add(node + " could not be rolled back after an upgrade: " + survey.rollbackObstacle());
                 }

@@ -13,6 +13,7 @@ public final class Refusal extends Exception {
     private final String code;
     private final String leader;
     private final Optional<Remedy> remedy;
+    private final Optional<PlanResult.Refused> ofPlanner;
 
     /** What kind of refusal it is; decides the status on the wire and the exit code. */
     public enum Kind {
@@ -34,25 +35,42 @@ public final class Refusal extends Exception {
     }
 
     private Refusal(Kind kind, String code, String sentence, String leader) {
-        this(kind, code, sentence, leader, Optional.empty());
+        this(kind, code, sentence, leader, Optional.empty(), Optional.empty());
     }
 
-    private Refusal(Kind kind, String code, String sentence, String leader, Optional<Remedy> remedy) {
+    private Refusal(
+            Kind kind,
+            String code,
+            String sentence,
+            String leader,
+            Optional<Remedy> remedy,
+            Optional<PlanResult.Refused> ofPlanner) {
         super(sentence);
         this.kind = kind;
         this.code = code;
         this.leader = leader;
         this.remedy = remedy;
+        this.ofPlanner = ofPlanner;
     }
 
     /** The same refusal, with advice after its sentence. */
     public Refusal with(String advice, Optional<Remedy> checked) {
-        return new Refusal(kind, code, getMessage() + ". " + advice, leader, checked);
+        return new Refusal(kind, code, getMessage() + ". " + advice, leader, checked, ofPlanner);
     }
 
     /** The same refusal, with another sentence. */
     public Refusal reworded(String sentence) {
-        return new Refusal(kind, code, sentence, leader, remedy);
+        return new Refusal(kind, code, sentence, leader, remedy, ofPlanner);
+    }
+
+    /** The obstacle, without a planner's advice on it. */
+    public String obstacle() {
+        return ofPlanner.map(PlanResult.Refused::cause).orElse(String.valueOf(getMessage()));
+    }
+
+    /** The release that must be added to the catalogue; empty if the refusal has another cause. */
+    public String missingRelease() {
+        return ofPlanner.map(PlanResult.Refused::missingRelease).orElse("");
     }
 
     /** What the adviser has found to work instead. */
@@ -65,7 +83,7 @@ public final class Refusal extends Exception {
         Kind kind = RefusalCode.UNKNOWN_MODULE.matches(no.code()) || RefusalCode.NO_RELEASE.matches(no.code())
                 ? Kind.NOT_FOUND
                 : Kind.REFUSED;
-        return new Refusal(kind, no.code(), no.sentence(), "");
+        return new Refusal(kind, no.code(), no.sentence(), "", Optional.empty(), Optional.of(no));
     }
 
     /** Refuses a request that only the leader serves. {@code leader} is its {@code host:port}, or empty if unknown. */

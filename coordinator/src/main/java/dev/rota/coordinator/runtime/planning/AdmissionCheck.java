@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -42,13 +44,16 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
     private final PlanSurveys surveys;
     private final NodeRechecks rechecks;
     private final Function<Plan, CalendarAdmission> calendar;
+    private final IntSupplier featureLevel;
 
     public AdmissionCheck(
             StateReader state,
             PlanRequirements requirements,
             PlanSurveys surveys,
             NodeRechecks rechecks,
-            Function<Plan, CalendarAdmission> calendar) {
+            Function<Plan, CalendarAdmission> calendar,
+            IntSupplier featureLevel) {
+        this.featureLevel = featureLevel;
         this.state = state;
         this.requirements = requirements;
         this.surveys = surveys;
@@ -159,7 +164,8 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
             surveys.request(r);
         }
         boolean waits = r.status() instanceof RolloutStatus.WaitingForCalendar
-                || r.admission().code().equals(CalendarAdmission.STALE_PLAN);
+                || r.admission().code().equals(CalendarAdmission.STALE_PLAN)
+                || r.admission().code().equals(CalendarAdmission.BUSY);
         if (!waits || calendar.code().equals(CalendarAdmission.ALL_HELD)) {
             return calendar;
         }
@@ -176,10 +182,20 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
     }
 
     /** Released engines and clients know one code for a wait that is not the calendar's. The list has the specific one. */
-    private static Optional<CalendarAdmission> unmet(List<PlanRequirement> list, Predicate<PlanRequirement> counts) {
+    private Optional<CalendarAdmission> unmet(List<PlanRequirement> list, Predicate<PlanRequirement> counts) {
         return list.stream()
                 .filter(r -> r.state() == State.UNMET && r.kind() != Kind.CALENDAR && counts.test(r))
                 .findFirst()
-                .map(r -> CalendarAdmission.closed(CalendarAdmission.STALE_PLAN, r.sentence(), Optional.empty()));
+                .map(r -> CalendarAdmission.closed(
+                        endsByItself(r) ? CalendarAdmission.BUSY : CalendarAdmission.STALE_PLAN,
+                        r.sentence(),
+                        Optional.empty()));
+    }
+
+    /** A rollout of another cluster on the same hosts needs no operator, so a client should keep following. */
+    private boolean endsByItself(PlanRequirement unmet) {
+        return unmet.kind() == Kind.HOSTS
+                && RefusalCode.CLUSTER_BUSY.matches(unmet.code())
+                && featureLevel.getAsInt() >= FeatureLevel.URGENT_WORK;
     }
 }

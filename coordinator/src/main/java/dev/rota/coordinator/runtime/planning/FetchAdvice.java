@@ -7,21 +7,22 @@ import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.release.ReleaseSettings;
 import dev.rota.coordinator.runtime.loop.Refusal;
-import java.util.regex.Pattern;
 
 /** The planners know no sources. Where one asks for a release to be added, this offers to fetch it, if the cluster can have a source. */
 public record FetchAdvice(ReleaseSettings settings, Recipe recipe) {
-    private static final Pattern ADD = Pattern.compile("'rota releases add \\S+ (\\S+) --file FILE'");
 
     /** The fetch of an upgrade's target also adds the releases on its path. */
     public Refusal addedTo(Refusal refusal, PlanRequest request) {
+        if (refusal.missingRelease().isEmpty() || !mayHaveSource()) {
+            return refusal;
+        }
         String version = request.operation() instanceof OperationRequest.Upgrade upgrade
                 ? upgrade.to().text()
-                : "$1";
-        return mayHaveSource()
-                ? refusal.reworded(ADD.matcher(String.valueOf(refusal.getMessage()))
-                        .replaceFirst("'rota releases fetch " + request.cluster() + " " + version + "' or $0"))
-                : refusal;
+                : refusal.missingRelease();
+        return refusal.with(
+                "To get it from the cluster's source, run 'rota releases fetch " + request.cluster() + " " + version
+                        + "'",
+                refusal.remedy());
     }
 
     /** Only the nodes know whether they run a package or an image, and a plan contacts no source. */

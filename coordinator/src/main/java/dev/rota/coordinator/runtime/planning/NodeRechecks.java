@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  * report looks wrong. Only a survey holds the rollout, because a report can be stale. Confined to the event loop.
  */
 public final class NodeRechecks implements StepAdmission {
-    /** These change nothing, or return a node to service whose release its health gate checks. */
+    /** These phases need no check: they change nothing, or the health gate checks the node's release anyway. */
     private static final Set<Phase> UNCHECKED =
             EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.ANNOUNCE, Phase.VERIFY, Phase.UNDRAIN, Phase.AFTER_TURN);
 
@@ -95,13 +95,13 @@ public final class NodeRechecks implements StepAdmission {
         private final Optional<DataFit> fit;
         private final boolean sharedData;
 
-        /** The reports that led to it. They lead to no other. */
+        /** The reports that caused this survey. They are remembered so that the same report does not cause another. */
         private final Set<GateProblem> suspicions = new HashSet<>();
 
         private final List<GateProblem> found = new ArrayList<>();
         private Map<String, NodeObservation> view = Map.of();
         private boolean running = true;
-        private boolean counted = true;
+        private boolean tookCensus = true;
 
         Round(RolloutState asked) {
             this.asked = asked;
@@ -126,6 +126,14 @@ public final class NodeRechecks implements StepAdmission {
         boolean blocks(RolloutState r, String node, Phase phase, GateProblem change, NodeObservation seen) {
             return fit.map(known -> OutsideChanges.blocks(r, node, phase, known, change, seen))
                     .orElse(true);
+        }
+
+        /** All changes that it found, if any of them blocks the step. */
+        List<GateProblem> blockingChanges(RolloutState r, String node, Phase phase) {
+            boolean blocked = found.stream()
+                    .anyMatch(
+                            change -> blocks(r, node, phase, change, Objects.requireNonNull(view.get(change.node()))));
+            return blocked ? found : List.of();
         }
 
         /** Whether it was requested while the node was at its current step. */
@@ -159,13 +167,15 @@ public final class NodeRechecks implements StepAdmission {
         return known;
     }
 
-    /** Sees each transition. The survey on which the first change is {@code admitted} spares the rollout another. */
+    /**
+     * Discards a rollout's survey after any wait, because the nodes may have changed meanwhile. If the transition was {@code admitted} on a
+     * fresh survey, that one takes its place.
+     */
     void transition(RolloutState before, RolloutState after, Supplier<Optional<PlanSurvey>> admitted) {
         boolean waited = before.status().waitsSince().isPresent()
                 && !before.status().waitsSince().equals(after.status().waitsSince());
-        if (waited
-                || after.status().ended()
-                || before.batchNodes().anyMatch(n -> pauses(before.node(n)) && !pauses(after.node(n)))) {
+        boolean nodeWaited = before.batchNodes().anyMatch(n -> pauses(before.node(n)) && !pauses(after.node(n)));
+        if (waited || nodeWaited || after.status().ended()) {
             rounds.remove(after.id());
         }
         Optional<PlanSurvey> survey =
@@ -207,7 +217,7 @@ public final class NodeRechecks implements StepAdmission {
                     .filter(phase -> !UNCHECKED.contains(phase)
                             && !r.lane(node).get(w.step()).undo());
         }
-        // Until the first change, a gate leads to the plan's requirements.
+        // Before the first change, the plan's requirements are checked instead.
         return r.node(node) instanceof NodeState.Gating g && GATES.contains(g.purpose()) && !FirstChange.ahead(r)
                 ? Optional.of(g.phase())
                 : Optional.empty();
@@ -215,51 +225,82 @@ public final class NodeRechecks implements StepAdmission {
 
     private boolean admits(RolloutState r, String node, Phase phase, Predicate<String> inProgress) {
         Round round = rounds.get(r.id());
-        boolean counts = r.node(node) instanceof NodeState.Working && CensusBaselines.dueBefore(r, node, phase);
+        boolean censusDue = r.node(node) instanceof NodeState.Working && CensusBaselines.dueBefore(r, node, phase);
         if (round == null || round.term != replica.term()) {
-            survey(r, true, counts, List.of(), inProgress);
+            survey(r, Depth.INSTALLATION, censusDue, List.of(), inProgress);
             return false;
-        } else if (round.running) {
+        }
+        if (round.running) {
             return false;
         }
         List<GateProblem> suspicions = suspicions(r, node, phase, round, inProgress);
-        boolean allStopped = OutsideChanges.needsAllStopped(r, phase, round.sharedData);
-        boolean covered = round.covers(r, node);
-        boolean unseen = r.node(node) instanceof NodeState.Working w
-                && w.executor().equals(node)
-                && agents.node(node).connected()
-                && !round.view.containsKey(node);
-        boolean doubtful =
-                !round.suspicions.containsAll(suspicions) || (!covered && (unseen || !round.found.isEmpty()));
-        boolean uncounted = counts
-                && !(round.counted
-                        && (round.asked.batch() == r.batch()
-                                || r.plan().operation().recovers()));
-        if (doubtful || uncounted || (allStopped && !covered)) {
-            survey(r, doubtful, counts, suspicions, inProgress);
+        Optional<Depth> needed = surveyNeeded(r, node, phase, round, suspicions, censusDue);
+        if (needed.isPresent()) {
+            survey(r, needed.get(), censusDue, suspicions, inProgress);
             return false;
         }
-        List<GateProblem> problems = round.found.stream()
-                        .anyMatch(
-                                p -> round.blocks(r, node, phase, p, Objects.requireNonNull(round.view.get(p.node()))))
-                ? round.found
-                : List.of();
-        if (problems.isEmpty() && (allStopped || unseen)) {
-            problems = silent(unseen ? Set.of(node) : r.facts().down(), round.view);
-            if (!problems.isEmpty() && clock.passed().minus(round.began).compareTo(RECONNECT) < 0) {
+
+        List<GateProblem> problems = round.blockingChanges(r, node, phase);
+        if (problems.isEmpty()) {
+            problems = silent(mustAnswer(r, node, phase, round), round.view);
+            boolean mayReconnect = clock.passed().minus(round.began).compareTo(RECONNECT) < 0;
+            if (!problems.isEmpty() && mayReconnect) {
                 return false;
             }
         }
         List<BaselineProblem> recovered = SmokeEvaluation.recovered(r, round.view);
-        Map<String, CensusBaseline> census = counts && problems.isEmpty()
+        Map<String, CensusBaseline> census = censusDue && problems.isEmpty()
                 ? CensusBaselines.before(
                         r, node, round.view, r.plan().rollbackOf().flatMap(replica.state()::rollout))
                 : Map.of();
         if (problems.isEmpty() && recovered.isEmpty() && census.isEmpty()) {
             return true;
         }
+        // The step is admitted once the findings are in the journal, unless they hold the rollout.
         changes.propose(r.id(), new Event.Rechecked(node, problems, recovered, census, clock.now()));
         return false;
+    }
+
+    /** How much a survey asks. */
+    private enum Depth {
+        /** Only whether the product runs, and with which release. */
+        PROCESS,
+        /** Also the installed release and the format of the data, which takes longer. */
+        INSTALLATION
+    }
+
+    /** Empty if the last survey is recent and complete enough for this step. */
+    private Optional<Depth> surveyNeeded(
+            RolloutState r, String node, Phase phase, Round last, List<GateProblem> suspicions, boolean censusDue) {
+        boolean madeForThisStep = last.covers(r, node);
+        boolean newSuspicion = !last.suspicions.containsAll(suspicions);
+        // A change may have been undone since, and an agent that was away may be back.
+        boolean inconclusive = !last.found.isEmpty() || missedExecutor(r, node, last);
+        if (newSuspicion || (inconclusive && !madeForThisStep)) {
+            return Optional.of(Depth.INSTALLATION);
+        }
+        // A recovery takes one census for all its batches.
+        boolean hasCensus = last.tookCensus
+                && (last.asked.batch() == r.batch() || r.plan().operation().recovers());
+        boolean mustProveStop = OutsideChanges.needsAllStopped(r, phase, last.sharedData) && !madeForThisStep;
+        return (censusDue && !hasCensus) || mustProveStop ? Optional.of(Depth.PROCESS) : Optional.empty();
+    }
+
+    /** Whether the agent that would run the step is connected, but has not answered the survey. */
+    private boolean missedExecutor(RolloutState r, String node, Round round) {
+        boolean runsOwnStep = r.node(node) instanceof NodeState.Working step
+                && step.executor().equals(node);
+        return runsOwnStep && agents.node(node).connected() && !round.view.containsKey(node);
+    }
+
+    /** The nodes without whose answer the step must not begin. */
+    private Set<String> mustAnswer(RolloutState r, String node, Phase phase, Round round) {
+        if (missedExecutor(r, node, round)) {
+            return Set.of(node);
+        }
+        return OutsideChanges.needsAllStopped(r, phase, round.sharedData)
+                ? r.facts().down()
+                : Set.of();
     }
 
     /** The changed releases in the latest reports. Most steps follow a gate, which has just compared all nodes. */
@@ -285,12 +326,18 @@ public final class NodeRechecks implements StepAdmission {
                 .toList();
     }
 
-    /** Unless it is {@code full}, it asks only what runs, and takes the census if it {@code counts}. */
+    /** Starts a survey of all the rollout's nodes. {@code answered} runs when it is complete. */
     private void survey(
-            RolloutState r, boolean full, boolean counts, List<GateProblem> suspicions, Predicate<String> inProgress) {
+            RolloutState r,
+            Depth depth,
+            boolean withCensus,
+            List<GateProblem> suspicions,
+            Predicate<String> inProgress) {
+        boolean full = depth == Depth.INSTALLATION;
         Round round = new Round(r);
-        round.counted = counts;
+        round.tookCensus = withCensus;
         round.suspicions.addAll(suspicions);
+        // Until a step has ended, the earlier suspicions still count as checked.
         Optional.ofNullable(rounds.put(r.id(), round))
                 .filter(last -> last.asked.history().size() == r.history().size())
                 .ifPresent(last -> round.suspicions.addAll(last.suspicions));
@@ -304,7 +351,7 @@ public final class NodeRechecks implements StepAdmission {
                 Observe.newBuilder()
                         .setSurvey(full)
                         .setSmoke(smoke)
-                        .setCensus(counts)
+                        .setCensus(withCensus)
                         .setStopped(true),
                 Set.of(),
                 view -> {

@@ -7,6 +7,7 @@ import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.monitoring.LoginCoverage;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -235,6 +236,9 @@ public final class PlanCreation {
         if (kind.kind() == OperationKind.RECONFIGURE) {
             requireLevel(FeatureLevel.RECONFIGURATION, "a reconfiguration");
         }
+        if (request.operation() instanceof OperationRequest.Rejoin) {
+            requireLevel(FeatureLevel.REJOIN, "nodes that rejoin");
+        }
         ClusterChecks checks = config.checks(cluster.name());
         Instant now = clock.now();
         Map<String, Version> recorded = new TreeMap<>();
@@ -298,7 +302,11 @@ public final class PlanCreation {
 
     /** An older coordinator would drop the field, so below its level the sentence is a warning. */
     private Plan withUntested(Plan plan, Recipe recipe, ClusterObserver.Report seen) {
-        return LoginCoverage.untested(recipe, plan.cluster(), seen.nodes().values())
+        // A failure on a node that rejoins is not tolerated, so its logins are tested.
+        List<NodeObservation> nodes = seen.nodes().values().stream()
+                .filter(o -> !plan.rejoins() || !plan.hops().get(0).detached().contains(o.node()))
+                .toList();
+        return LoginCoverage.untested(recipe, plan.cluster(), nodes)
                 .filter(any -> !plan.operation().onlyCompensates())
                 .map(sentence -> featureLevel.getAsInt() < FeatureLevel.COMMANDS
                         ? plan.withWarnings(List.of(sentence))
@@ -335,7 +343,7 @@ public final class PlanCreation {
 
     private Plan store(String requestId, PlanRequest request, Plan plan, ClusterObserver.Report seen) throws Refusal {
         WindowBindings.usable(state.get().calendar(), plan);
-        if (!plan.restoresBackups()) {
+        if (!plan.overridesDrift()) {
             preconditions.noDrift(config.cluster(plan.cluster()), seen.nodes());
         }
         if (!request.dryRun()) {

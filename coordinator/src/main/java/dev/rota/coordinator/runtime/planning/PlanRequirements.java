@@ -5,6 +5,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Canaries;
@@ -36,7 +37,7 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanRequirement.Kind;
 import dev.rota.coordinator.runtime.planning.PlanRequirement.State;
-import dev.rota.coordinator.runtime.remedy.Steps;
+import dev.rota.coordinator.runtime.request.Steps;
 import dev.rota.coordinator.runtime.review.ReviewPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -182,8 +183,7 @@ public final class PlanRequirements {
                     .find(plan.product(), plan.recipeDigest())
                     .flatMap(recipe -> DataRules.refusal(plan, recipe, data()));
             requireFresh(unfit.filter(refused -> plan.operation().operatesProduct())
-                    .map(refused -> "the cluster's data has changed since planning ("
-                            + refused.sentence().split("; ", 2)[0] + ")"));
+                    .map(refused -> "the cluster's data has changed since planning (" + refused.cause() + ")"));
         }
 
         private ClusterData data() {
@@ -254,12 +254,13 @@ public final class PlanRequirements {
             requireAnswers(awaited.stream().filter(n -> !view.containsKey(n)));
             requireFresh(staleness.nodes(plan, awaited, view, rollout.isPresent()));
             requireFresh(survey.flatMap(s -> staleness.surveyed(plan, awaited, s, rollout.isPresent())));
+            requireOneCluster(awaited, view);
             Optional<String> lock = survey.flatMap(s -> rollout.flatMap(s::packageLock));
             if (lock.isPresent()) {
                 // With this code the survey is repeated.
                 throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NOT_CHECKED, lock.get());
             }
-            if (rollout.isEmpty() && !plan.restoresBackups()) {
+            if (rollout.isEmpty() && !plan.overridesDrift()) {
                 // The nodes are recorded only when a rollout ends, so its own changes would look like drift.
                 if (state.get().active(plan.cluster()).isPresent()
                         && UrgentWork.overtaken(state.get(), plan).isEmpty()) {
@@ -269,6 +270,14 @@ public final class PlanRequirements {
                             "the nodes cannot be checked for drift during a rollout");
                 }
                 preconditions.noDrift(preconditions.cluster(plan), view);
+            }
+        }
+
+        /** A full stop has no gate that would notice a partition since planning, and could keep the data of the wrong side. */
+        private void requireOneCluster(List<String> nodes, Map<String, NodeObservation> view) throws Refusal {
+            boolean ungated = plan.operation() instanceof Operation.Upgrade && plan.mode() == Mode.FULL_STOP;
+            if (ungated && !MembershipCheck.disagreements(nodes, view).isEmpty()) {
+                requireFresh(MembershipCheck.partition(preconditions.cluster(plan), view));
             }
         }
 

@@ -1,12 +1,14 @@
 package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.codec.domain.StepCodec;
+import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
@@ -19,6 +21,7 @@ import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.history.UnfinishedRestore;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.OperationRequest;
@@ -30,6 +33,7 @@ import dev.rota.coordinator.plan.maintenance.ReloadPlanner;
 import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
 import dev.rota.coordinator.plan.maintenance.RestartPlanner;
 import dev.rota.coordinator.plan.rollback.BackupRollbackPlanner;
+import dev.rota.coordinator.plan.rollback.RejoinPlanner;
 import dev.rota.coordinator.plan.rollback.RestorePlanner;
 import dev.rota.coordinator.plan.rollback.RestorePlanner.Restoring;
 import dev.rota.coordinator.plan.rollback.RollbackPlanner;
@@ -48,6 +52,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Selects the planner for a request and gathers the input specific to its operation, from the state and from the agents. */
 public final class PlannerFactory {
@@ -147,16 +153,42 @@ public final class PlannerFactory {
         return (in, request) -> {
             PlanResult result = rollback.fromBackups()
                     ? BackupRollbackPlanner.plan(in, request, past, rollback.loss())
-                    : noting(doubt, RollbackPlanner.plan(in, request, past, rollback.loss()));
+                    : noting(
+                            doubt,
+                            UnfinishedRestore.announced(
+                                    state,
+                                    RollbackPlanner.plan(in, request, past, rollback.loss()),
+                                    rollback.loss().sinceBackup() || request.dryRun()));
+            Optional<Compensation> unfinishedRejoin = departures(
+                            state, in.cluster().name())
+                    .filter(left -> state.rollout(left.rollout())
+                            .filter(r -> r.plan().rejoins())
+                            .isPresent())
+                    .findFirst();
+            if (unfinishedRejoin.isPresent()
+                    && result instanceof PlanResult.Planned planned
+                    && !planned.plan().restoresBackups()) {
+                String node = unfinishedRejoin.get().node();
+                return new PlanResult.Refused(
+                        RefusalCode.LEFT_OVER,
+                        "the rejoin of " + node + " has not finished, so its data is unknown",
+                        "first run 'rota nodes rejoin " + node + "' again");
+            }
             return unknown && result instanceof PlanResult.Refused no && RefusalCode.RELEASE_MISSING.matches(no.code())
-                    ? new PlanResult.Refused(RefusalCode.NO_RELEASE, no.sentence())
+                    ? new PlanResult.Refused(RefusalCode.NO_RELEASE, no.cause(), no.advice())
+                            .lacking(no.missingRelease())
                     : result;
         };
+    }
+
+    private static Stream<Compensation> departures(CoordinatorState state, String cluster) {
+        return state.clusterFacts().leftOver(cluster).stream().filter(leftover -> leftover.phase() == Phase.LEAVE);
     }
 
     private static PlanResult noting(Optional<String> evidence, PlanResult result) {
         return evidence.<PlanResult>map(note -> result instanceof PlanResult.Refused no
                         ? new PlanResult.Refused(no.code(), no.sentence() + ". Evidence: " + note)
+                                .lacking(no.missingRelease())
                         : new PlanResult.Planned(
                                 ((PlanResult.Planned) result).plan().withWarnings(List.of(note))))
                 .orElse(result);
@@ -223,6 +255,19 @@ public final class PlannerFactory {
                 Restoring backups = backups(now, restore);
                 return (in, request) -> RestorePlanner.plan(in, request, backups, restore.loss());
             });
+        }
+
+        @Override
+        public CompletableFuture<Prepared> rejoin(OperationRequest.Rejoin rejoin) {
+            return ready(
+                    rejoin,
+                    now -> (in, request) -> RejoinPlanner.plan(
+                            in,
+                            request,
+                            rejoin,
+                            departures(now, in.cluster().name())
+                                    .map(Compensation::node)
+                                    .collect(Collectors.toSet())));
         }
 
         private Restoring backups(CoordinatorState now, OperationRequest.Restore restore) {

@@ -37,7 +37,7 @@ final class SmokeBaseline {
                 ? plan.withWarnings(
                         List.of("no smoke test will run: they need feature level " + FeatureLevel.SMOKE_TESTS
                                 + ", so upgrade and start every coordinator ('rota coordinators list')"))
-                : plan.withOversight(plan.monitoringPolicy().withSmokeTests(tests, failures(survey, origin)));
+                : plan.withOversight(plan.monitoringPolicy().withSmokeTests(tests, failures(plan, survey, origin)));
     }
 
     /** A query that failed may work by the time of the turn, and the nodes of a rollback may all be down. */
@@ -68,10 +68,11 @@ final class SmokeBaseline {
      * @param origin the rollout that it rolls back or finalizes; what that one broke is not excused
      */
     static List<BaselineProblem> of(Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin) {
-        return plan.monitoringPolicy().runsSmokeTests() ? failures(survey, origin) : List.of();
+        return plan.monitoringPolicy().runsSmokeTests() ? failures(plan, survey, origin) : List.of();
     }
 
-    private static List<BaselineProblem> failures(Map<String, NodeObservation> survey, Optional<RolloutState> origin) {
+    private static List<BaselineProblem> failures(
+            Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin) {
         Predicate<BaselineProblem> excused = origin.filter(
                         r -> r.plan().monitoringPolicy().runsSmokeTests())
                 .map(SmokeEvaluation::tolerated)
@@ -79,6 +80,17 @@ final class SmokeBaseline {
         return survey.values().stream()
                 .flatMap(o -> BaselineProblem.smoke(o).stream())
                 .filter(excused)
+                .filter(failure -> !curedByRejoin(plan, survey, failure))
                 .toList();
+    }
+
+    /** A node that gets the data of the others must then pass every test that they pass. */
+    private static boolean curedByRejoin(Plan plan, Map<String, NodeObservation> survey, BaselineProblem failure) {
+        List<String> joining = plan.rejoins() ? plan.hops().get(0).detached() : List.of();
+        return joining.contains(failure.node())
+                && survey.values().stream()
+                        .filter(o -> !joining.contains(o.node()))
+                        .flatMap(o -> BaselineProblem.smoke(o).stream())
+                        .noneMatch(other -> other.test().equals(failure.test()));
     }
 }

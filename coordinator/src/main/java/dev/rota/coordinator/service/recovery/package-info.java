@@ -1,4 +1,4 @@
-/** The adviser, which finds the ways out of a cluster's trouble and checks each with the planners and the engine. */
+/** Connects the adviser to the operator API: it reads plan requests, and converts advice to messages. */
 @NullMarked
 package dev.rota.coordinator.service.recovery;
 

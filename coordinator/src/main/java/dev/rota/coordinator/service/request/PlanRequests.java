@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Validates plan requests and converts them to domain values. */
@@ -79,7 +80,7 @@ public final class PlanRequests {
         return switch (kind) {
             case UPGRADE -> !q.getTo().isEmpty();
             case ROLLBACK -> !q.getRollbackOf().isEmpty();
-            case RESTORE -> !q.getRestoreNode().isEmpty();
+            case RESTORE -> !q.getRestoreNode().isEmpty() || q.getRejoinCount() > 0;
             case RESTART -> q.getRestart();
             case RELOAD -> q.hasReload();
             case RECONFIGURE -> q.hasReconfigure();
@@ -113,7 +114,10 @@ public final class PlanRequests {
             case UPGRADE ->
                 new OperationRequest.Upgrade(version(q.getTo()), q.getAllowDowngrade(), assume, override, again);
             case ROLLBACK -> new OperationRequest.Rollback(q.getRollbackOf(), loss, q.getFromBackups());
-            case RESTORE -> new OperationRequest.Restore(q.getRestoreNode(), q.getRestoreBackup(), loss);
+            case RESTORE ->
+                q.getRejoinCount() > 0
+                        ? rejoin(q, loss)
+                        : new OperationRequest.Restore(q.getRestoreNode(), q.getRestoreBackup(), loss);
             case RESTART -> new OperationRequest.Restart();
             case RECONFIGURE ->
                 new OperationRequest.Reconfigure(
@@ -123,6 +127,13 @@ public final class PlanRequests {
             case SELF_UPGRADE -> throw usage("a self-upgrade cannot be a step of a script");
             case REPAIR, FINALIZE -> throw new IllegalStateException("no field requests a repair or a finalization");
         };
+    }
+
+    private static OperationRequest.Rejoin rejoin(CreatePlanRequest q, DataLossPolicy loss) throws Refusal {
+        if (!q.getRestoreNode().isEmpty() || !q.getRestoreBackup().isEmpty() || q.getNoBackup()) {
+            throw usage("nodes that rejoin restore no backup, and their own backup cannot be left out");
+        }
+        return new OperationRequest.Rejoin(List.copyOf(new TreeSet<>(q.getRejoinList())), loss);
     }
 
     private static SortedMap<String, String> assumptions(Map<String, String> given) throws Refusal {

@@ -1,26 +1,21 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.contract.RefusalCode;
 import dev.rota.contract.StepCode;
-import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.LiveCauses;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.RolloutHistory;
-import dev.rota.coordinator.ledger.EvidenceLedger;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.port.Clock;
-import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
-import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
-import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
+import dev.rota.coordinator.runtime.doctor.RolloutExplainer;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
-import dev.rota.coordinator.runtime.remedy.Steps;
+import dev.rota.coordinator.runtime.request.Steps;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.LongWait;
 import dev.rota.wire.operator.v1.Rollout;
@@ -37,7 +32,7 @@ public final class LiveRolloutViews {
     private final AgentRegistry agents;
     private final RecipeAdoption recipes;
     private final ClusterRecipes revisions;
-    private final Journal journal;
+    private final RolloutExplainer explainer;
     private final Function<RolloutState, LiveCauses> causes;
     private final BiFunction<RolloutState, RolloutHistory.Outlook, RolloutHistory.Outlook> planner;
     private final Clock clock;
@@ -48,13 +43,13 @@ public final class LiveRolloutViews {
             AgentRegistry agents,
             RecipeAdoption recipes,
             ClusterRecipes revisions,
-            Journal journal,
+            RolloutExplainer explainer,
             Function<RolloutState, LiveCauses> causes,
             BiFunction<RolloutState, RolloutHistory.Outlook, RolloutHistory.Outlook> planner,
             Clock clock) {
         this.planner = planner;
         this.causes = causes;
-        this.journal = journal;
+        this.explainer = explainer;
         this.state = state;
         this.config = config;
         this.agents = agents;
@@ -65,7 +60,7 @@ public final class LiveRolloutViews {
 
     /** The rollout, with only those answers to a hold that can work now. */
     public Rollout rollout(RolloutState stored) {
-        RolloutState s = withCurrentBan(stored);
+        RolloutState s = explainer.withCurrentBan(stored);
         Finalization finalization = Finalization.of(state.get(), s);
         RolloutHistory.Outlook outlook =
                 planner.apply(s, RolloutHistory.outlook(state.get(), s, revisions.hazards(s.plan(), state.get())));
@@ -119,38 +114,8 @@ public final class LiveRolloutViews {
                 .build();
     }
 
-    /** The rollout as its next transition will see it. */
-    public RolloutState withCurrentBan(RolloutState s) {
-        return s.status().ended()
-                ? s
-                : EvidenceLedger.preview(
-                        s, revisions.hazards(s.plan(), state.get()).ban(s));
-    }
-
-    public WaitExplanation why(RolloutState stored) {
-        RolloutState s = withCurrentBan(stored);
-        WaitExplanation why = WaitExplanation.explain(
-                        s, state.get().calendar(), n -> agents.node(n).connected(), clock.now(), recipes.status(s))
-                .withEvidence(OutsideChanges.whileWaiting(s, n -> agents.node(n).observation()));
-        return journal.full()
-                .filter(cause -> !s.status().ended())
-                .map(cause -> journalFull(why, cause))
-                .orElseGet(() -> RestoreCheck.explain(why, s, agents::node));
-    }
-
-    /** No result and no answer can be recorded, so the committed state may be behind the nodes. */
-    private static WaitExplanation journalFull(WaitExplanation recorded, String cause) {
-        return new WaitExplanation(
-                RefusalCode.JOURNAL.name(),
-                recorded.state(),
-                Awaited.event("space for the journal: " + cause),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(
-                        "agents keep their results until the journal can record them",
-                        "at the last recorded change, the rollout was waiting for: " + recorded.waitingFor()),
-                List.of());
+    public WaitExplanation why(RolloutState s) {
+        return explainer.why(s);
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.HostTurn;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
@@ -145,7 +146,8 @@ public final class PlanViews {
         p.evidence().manual().forEach(m -> b.addManual(manual(m, p)));
         b.putAllAssumed(p.evidence().assumed()).setOverride(p.evidence().override());
         b.putAllDetected(p.evidence().detected())
-                .addAllWarnings(p.evidence().warnings())
+                .addAllWarnings(warnings(p))
+                .addAllRejoins(p.rejoins() ? p.hops().get(0).detached() : List.of())
                 .setRollbackObstacle(p.rollbackObstacle())
                 .addAllUnrestored(PlannedMounts.unrestored(p))
                 .addAllReplacedMounts(ComposeProject.replacedMounts(p))
@@ -336,7 +338,7 @@ public final class PlanViews {
 
     /** The backup that a plan restores, as its hop and node; empty if it is not a restore. */
     static String restores(Plan p) {
-        return p.operation() instanceof Operation.Restore r ? r.backup() + " of " + r.node() : "";
+        return p.operation() instanceof Operation.Restore r && !p.rejoins() ? r.backup() + " of " + r.node() : "";
     }
 
     private static Batch.Builder batch(Plan.Batch batch) {
@@ -367,5 +369,23 @@ public final class PlanViews {
     /** A reload's only manual step is the question after its first turn. */
     private static String beforeOrBetween(Plan p) {
         return p.operation().kind() == OperationKind.RELOAD ? "after-first" : "before-start";
+    }
+
+    /** The adviser continues a partial rollback with further plans, so the warning about the other nodes is not part of the plan. */
+    private static List<String> warnings(Plan p) {
+        if (!(p.operation() instanceof Operation.Rollback rollback)) {
+            return p.evidence().warnings();
+        }
+        Set<String> installing = p.nodesWith(Phase.INSTALL);
+        List<String> staying = p.members().stream()
+                .filter(member -> member.version().equals(p.from()) && !installing.contains(member.node()))
+                .map(Plan.Member::node)
+                .toList();
+        String warning = "rollout " + rollback.rollout() + " did not install " + p.from() + " on "
+                + NameLists.text(staying) + ", so that release stays there";
+        return Stream.concat(
+                        p.evidence().warnings().stream(), Stream.of(warning).filter(any -> !staying.isEmpty()))
+                .distinct()
+                .toList();
     }
 }

@@ -267,6 +267,7 @@ public final class StatusViews {
                 .setConnected(live.connected())
                 .setAgentVersion(live.agentVersion())
                 .setServing(serving(c, n.name(), seen))
+                .setApart(apart(c, n.name(), seen))
                 .setStatus(NodeStatus.of(n.name(), seen).label());
         unproven(n.name(), seen).ifPresent(b::addProblems);
         modules.stale(n.name()).ifPresent(s -> {
@@ -315,8 +316,9 @@ public final class StatusViews {
     /** Reports a node outside its cluster, which an operator must repair. During a rollout, nodes leave and join by design. */
     private static Optional<String> alone(Inventory.Cluster c, String node, SortedMap<String, NodeObservation> seen) {
         return MembershipCheck.isAlone(c, node, seen)
-                ? Optional.of("the node is outside the cluster: it lists no other node, and none lists it; rejoin it"
-                        + " manually")
+                ? Optional.of(
+                        "the node is outside the cluster: it lists no other node, and none lists it; see 'rota recover "
+                                + c.name() + "'")
                 : Optional.empty();
     }
 
@@ -327,6 +329,13 @@ public final class StatusViews {
             live.observation().filter(o -> live.connected()).ifPresent(o -> seen.put(n, o));
         }
         return seen;
+    }
+
+    /** During a rollout, a node runs outside the cluster by design, and is drained. */
+    private boolean apart(Inventory.Cluster c, String node, SortedMap<String, NodeObservation> seen) {
+        return state.get().active(c.name()).isEmpty()
+                && NodeStatus.of(node, seen) == NodeStatus.SERVING
+                && MembershipCheck.isAlone(c, node, seen);
     }
 
     private boolean serving(Inventory.Cluster c, String node, SortedMap<String, NodeObservation> seen) {

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.web.view;
 
-import dev.rota.coordinator.runtime.remedy.RemedyText;
 import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
+import dev.rota.coordinator.service.recovery.RemedyText;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.Explanation;

@@ -1,28 +1,50 @@
 package dev.rota.coordinator.web.view;
 
 import dev.rota.contract.Digest;
-import dev.rota.coordinator.runtime.remedy.RemedyText;
+import dev.rota.coordinator.service.recovery.RemedyText;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
 import dev.rota.wire.operator.v1.RemedyStep;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
 
 /** The buttons for the adviser's remedies. */
 public final class RemedyActions {
     private RemedyActions() {}
 
-    /** The remedies, then the other rollbacks. */
+    /** The remedies, then the other ways to undo the last changes. Those are secondary, unless nothing is wrong and so nothing else is offered. */
     public static List<Remedy> all(Recovery advice) {
-        return Stream.concat(advice.getRemediesList().stream(), advice.getRollbacksList().stream())
-                .distinct()
+        Map<String, Remedy> byName = new LinkedHashMap<>();
+        advice.getRemediesList().forEach(remedy -> byName.put(remedy.getName(), remedy));
+        boolean troubled = advice.getRemediesCount() > 0;
+        if (advice.hasUndo()) {
+            byName.putIfAbsent(
+                    advice.getUndo().getName(),
+                    advice.getUndo().toBuilder().setSecondary(troubled).build());
+        }
+        boolean downgradeWouldSurprise = troubled || !advice.getLaterChange().isEmpty();
+        advice.getRollbacksList()
+                .forEach(rollback -> byName.putIfAbsent(
+                        rollback.getName(),
+                        rollback.toBuilder()
+                                .setSecondary(downgradeWouldSurprise)
+                                .build()));
+        return List.copyOf(byName.values());
+    }
+
+    /** The buttons that are shown by default, or those that are folded away. */
+    public static List<Action> offers(Recovery advice, boolean secondary) {
+        return all(advice).stream()
+                .filter(remedy -> remedy.getSecondary() == secondary)
+                .map(remedy -> offer(advice.getCluster(), remedy))
                 .toList();
     }
 
     /** Opens the confirmation. Manual work has no button. */
     public static Action offer(String cluster, Remedy remedy) {
         return new Action(
-                label(remedy) + "…",
+                remedy.getTitle() + "…",
                 RemedyText.effect(remedy),
                 remedy.getCommand(),
                 remedy.getStepsCount() == 0 ? "" : Links.recovery(cluster, remedy.getName()),
@@ -35,19 +57,11 @@ public final class RemedyActions {
         String terms = RemedyText.effect(remedy)
                 + remedy.getStepsList().stream().map(RemedyStep::getCommand).toList();
         return new Action(
-                label(remedy),
+                remedy.getTitle(),
                 remedy.getEffect(),
                 remedy.getCommand(),
                 Links.recovery(cluster, remedy.getName()),
                 Action.Kind.CONFIRMED,
                 Formats.shortId(Digest.sha256(terms)));
-    }
-
-    private static String label(Remedy remedy) {
-        return switch (remedy.getKind()) {
-            case "rollback" -> "Roll back";
-            case "continue" -> "Continue";
-            default -> "Repair";
-        };
     }
 }

@@ -70,7 +70,13 @@ public enum RolloutAction {
                     .setCommand("rota rollouts finalize " + rollout.getId())
                     .build());
         }
-        return answers.stream().map(answer -> of(rollout, answer, admin)).toList();
+        // The rollout's own controls always have a button. The Recover page has the other secondary remedies.
+        return answers.stream()
+                .filter(answer -> !answer.getRemedy().getSecondary()
+                        || answer.getRemedy().getStepsList().stream()
+                                .allMatch(step -> step.hasControl() || step.hasAdoptRecipe()))
+                .map(answer -> of(rollout, answer, admin))
+                .toList();
     }
 
     private static Action of(Rollout rollout, Answer answer, boolean admin) {

@@ -28,6 +28,7 @@ import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.maintenance.FinalizePlanner;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
 import dev.rota.coordinator.rollout.state.Event.Control;
+import dev.rota.coordinator.service.view.PlanViews;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -233,7 +234,7 @@ class DataRulesTest {
         c.run(c.soft(NEW));
         Plan first = c.run(c.rollback("r2", false));
         assertThat(nodesWith(first, Phase.MIGRATE)).isEmpty();
-        assertThat(first.evidence().warnings())
+        assertThat(PlanViews.plan(first, false).getWarningsList())
                 .contains("rollout r2 did not install 2.10 on n1, n2, so that release stays there");
         assertThat(nodesWith(c.run(c.rollback("r1", false)), Phase.MIGRATE)).containsExactly("n1");
     }

@@ -123,7 +123,7 @@ class LocalRollbackTest {
                 "",
                 KEPT.rollbackVersions(),
                 Optional.empty(),
-                Optional.of(new BackupInventory(Set.of(), false, mounts)),
+                Optional.of(new BackupInventory(Set.of(), false, mounts, List.of())),
                 Optional.empty(),
                 List.of());
         Plan plan = ((PlanResult.Planned) rollback(d, observed(d).surveyed(survey))).plan();

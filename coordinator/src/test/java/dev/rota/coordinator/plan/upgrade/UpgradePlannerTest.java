@@ -426,9 +426,7 @@ class UpgradePlannerTest {
                 shop("23.01", "23.04").lists("n1", "n1", "n3").lists("n2", "n2").lists("n3", "n1", "n3");
         for (Situation s : List.of(split, split.mode(Mode.FULL_STOP))) {
             assertThat(s.refused().code()).isEqualTo("MEMBERS_DISAGREE");
-            assertThat(s.refused().sentence())
-                    .contains("expected members [shop@n1, shop@n2, shop@n3] on n2, found [shop@n2]")
-                    .contains("rejoin them");
+            assertThat(s.refused().sentence()).contains("[n1, n3] and [n2]", "rota recover chat");
         }
         assertThat(shop("23.01", "23.04")
                         .lists("n1", "n1", "n2", "n3")

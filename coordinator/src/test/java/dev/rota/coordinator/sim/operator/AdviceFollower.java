@@ -2,7 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.coordinator.runtime.remedy.RemedyText;
+import dev.rota.coordinator.service.recovery.RemedyText;
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.wire.operator.v1.Precondition;
 import dev.rota.wire.operator.v1.Recovery;
@@ -118,6 +118,7 @@ final class AdviceFollower {
                 return true;
             }
             if (first.getBlocks()
+                    || commands.remedies().keepsEmptySide(remedy)
                     || (first.getCode().equals("OUTSIDE")
                             && shop.servers().stream().allMatch(s -> s.store.empty))
                     || !remedy.getStepsList().stream()

@@ -9,7 +9,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.rollout.state.RolloutState;
-import dev.rota.coordinator.runtime.remedy.Steps;
+import dev.rota.coordinator.runtime.request.Steps;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Recovery;
@@ -35,7 +35,7 @@ class AdviserTest {
             full-stop migrate                  | fail migrate HALF_DONE; up; settle                              | down     | retry abort
             downgrade restore breaks-old-nodes | up; settle                                                      | degraded | finish restore retry skip waive-evidence abort
             downgrade restore                  | up; settle; crash n2                                            | degraded | restart manual-n2 downgrade
-            join                               | crash n2                                                        | degraded | manual-n2
+            join                               | crash n2                                                        | degraded | manual-n2 rejoin-n2
             downgrade                          | up --nodes n1; settle                                           | serving  | finish downgrade
             downgrade                          | fail drain FAILS_AFTER_EFFECT; up; settle; rota rollouts abort shop; settle | degraded | repair finish
             """)
@@ -102,6 +102,31 @@ class AdviserTest {
                 s -> assertThat(s.session().advice().getRollbacksList())
                         .isNotEmpty()
                         .noneMatch(r -> r.getLoses().isEmpty()));
+    }
+
+    @Test
+    void theLossOfAnAbortedRestoreIsAnnouncedByThePlanThatCompletesIt() {
+        String restore = "rota plan shop --rollback-of shop-1 --from-backups --accept-loss --apply; settle";
+        after(
+                "join shrink restore downgrade",
+                "up; settle; fail start FAILS_BEFORE_EFFECT; " + restore + "; rota rollouts abort shop; settle",
+                s -> {
+                    assertThat(s.session().advice().getRollbacksList())
+                            .isNotEmpty()
+                            .noneMatch(r -> r.getLoses().isEmpty());
+                    assertThat(s.output("rota plan shop --rollback-of shop-1 --mode full-stop"))
+                            .endsWith("[DATA_LOST]");
+                });
+    }
+
+    @Test
+    void aJoinIsDoubtedWhenEveryPeerHasBegunToFailItsUsers() {
+        after("join two-nodes", "fail join FAILS_BEFORE_EFFECT; up; settle", s -> {
+            assertThat(remedy(s, "retry").getDoubt()).isEmpty();
+            s.run("fail-smoke n1", "fail-smoke n2");
+            assertThat(remedy(s, "retry").getDoubt()).isNotEmpty();
+            assertThat(s.output("rota recover shop --choose retry")).endsWith("[DATA_LOST]");
+        });
     }
 
     @Test

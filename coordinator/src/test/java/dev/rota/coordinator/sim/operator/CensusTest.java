@@ -124,6 +124,19 @@ class CensusTest {
     }
 
     @Test
+    void aLossThatAnAbortLeavesIsAWarningOfTheAdviser() {
+        run(s -> {
+            s.run("lose-plugin n1", UPGRADE);
+            assertHeld(s, "n1", "plugin search");
+            s.run("rota rollouts abort shop", "settle");
+            assertThat(s.session().advice().getWarningsList())
+                    .singleElement()
+                    .asString()
+                    .contains("shop-1", "plugin search");
+        });
+    }
+
+    @Test
     void anAcceptedLossIsRecordedAndHoldsNoOtherNode() {
         run(
                 s -> {

@@ -257,7 +257,7 @@ final class Commands {
                     .setRemove(a.has("--remove"))
                     .build();
             client.call("ChangeTestAccounts", (s, id) -> s.api().inventory().changeTestAccounts(ADMIN, q));
-        } else if (a.at(2).equals("restore")) {
+        } else if (a.at(2).equals("restore") || a.at(2).equals("rejoin")) {
             plans.plan(a);
         } else if (a.at(2).equals("accept") && a.has("--data")) {
             declare(node, a.value("--data"), a.has("--finalized"));
@@ -307,6 +307,9 @@ final class Commands {
                             .inventory()
                             .replace(ADMIN, q.setRequestId(id).build()));
             world.provision(node, donor.get());
+            if (a.has("with-empty-disk")) {
+                shop.empty(shop.server(node).orElseThrow());
+            }
         } else if (a.at(2).equals("remove")
                 && world.depot().member(node).isEmpty()
                 && shop.servers().stream().anyMatch(s -> !s.name.equals(node) && !s.destroyed)) {

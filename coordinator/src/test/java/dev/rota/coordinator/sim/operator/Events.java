@@ -97,6 +97,7 @@ final class Events {
     }
 
     private void crash(Server s) {
+        shop.giveUpWritesBehindPartition(s);
         shop.stop(s);
         s.disturbed = true;
     }
@@ -109,6 +110,7 @@ final class Events {
         world.rehearsals("pass");
         for (Server s : shop.servers()) {
             s.damaged.clear();
+            s.foundDamaged.clear();
             s.sick = false;
             s.flaps = false;
             s.slow = false;

@@ -3,9 +3,11 @@ package dev.rota.coordinator.sim.operator;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.sim.Fault;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Chooses the lines of a sequence while it runs, so that most commands fit the situation. Some are sent blindly. */
@@ -114,6 +116,71 @@ final class Generator {
             maybe(30, () -> line(pick("snapshot", "back-up-coordinator")));
         }
         maybe(30, this::outsideEvent);
+    }
+
+    /** The accidents of a cluster whose nodes join each other, between operations and while one is paused. */
+    void runAccidents() {
+        for (int accidents = 1 + random.nextInt(2); accidents > 0; accidents--) {
+            if (chance(50)) {
+                maybe(25, this::stepFault);
+                operation(option(25, "--canary 1 --pause-after-canary"));
+                if (chance(70)) {
+                    finish();
+                }
+                line("settle");
+                line("heal");
+            }
+            accident();
+            line("sleep 25");
+            if (chance(50)) {
+                rejoin();
+            }
+        }
+    }
+
+    private void accident() {
+        Server victim = pick(shop.servers());
+        if (shop.donor(victim.name).filter(shop::serves).isEmpty()) {
+            // No observer could tell that the remaining nodes are empty.
+            return;
+        }
+        switch (random.nextInt(4)) {
+            case 0 -> line("partition " + victim.name + option(25, "," + node()).strip());
+            case 1 -> line("empty " + victim.name);
+            case 2 -> {
+                line("destroy " + victim.name);
+                line("rota nodes replace " + victim.name + " with-empty-disk");
+            }
+            default -> {
+                line("install " + victim.name + " " + ShopNode.version(Math.min(victim.installed + 1, RELEASES)));
+                line("crash " + victim.name);
+            }
+        }
+    }
+
+    /** The operator joins the nodes outside the largest side, or any node but the last with data, and may be disturbed in that. */
+    private void rejoin() {
+        Optional<Server> donor = shop.donor("");
+        String apart = shop.servers().stream()
+                .filter(s -> donor.filter(d -> shop.members(d).contains(s)).isEmpty())
+                .map(s -> s.name)
+                .collect(Collectors.joining(" "));
+        String joining = apart.isEmpty() || chance(10) ? node() : apart;
+        if (shop.servers().stream().allMatch(s -> joining.contains(s.name) || s.store.empty)) {
+            return;
+        }
+        maybe(
+                40,
+                () -> line("fail " + pick("backup", "stop", "leave", "install", "start", "join", "verify") + " "
+                        + pick(STEP_FAILURES)));
+        plan("rota nodes rejoin " + joining + option(90, "--accept-loss"));
+        if (world.active().filter(r -> r.plan().rejoins()).isPresent() && chance(50)) {
+            interrupt();
+        }
+        if (!leavesTrouble()) {
+            finish();
+        }
+        line("heal");
     }
 
     /** Edits before and during reconfigurations and other operations. */

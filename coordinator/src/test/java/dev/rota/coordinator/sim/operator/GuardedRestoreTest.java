@@ -34,6 +34,22 @@ class GuardedRestoreTest {
     }
 
     @Test
+    void aBackupThatWasFoundDamagedIsNotPlannedAgain() {
+        Scripted.run(MOVES, s -> {
+            s.run(
+                    UPGRADE,
+                    "settle",
+                    "damage-backups n2",
+                    ROLLBACK + " --apply",
+                    "settle",
+                    "rota rollouts abort shop",
+                    "settle");
+            assertThat(s.output(ROLLBACK)).contains("[NO_BACKUP]", "n2");
+            s.run("heal", ROLLBACK);
+        });
+    }
+
+    @Test
     void aBackupThatIsDeletedAfterPlanningMakesThePlanStale() {
         Scripted.run(MOVES, s -> {
             s.run(UPGRADE, "settle", ROLLBACK, "lose-backups n2");

@@ -113,6 +113,12 @@ class OperatorSimulationTest {
         check(Runs.seeds(2 * SAMPLE), Session::generateWithOutsideEvents);
     }
 
+    @Test
+    @Tag("soak")
+    void noSequenceWithAccidentsBreaksARule() {
+        check(seeds(Integer.getInteger("sim.sequences", SAMPLE)), Session::generateAccidents);
+    }
+
     private static List<Long> seeds(int count) {
         String only = System.getProperty("sim.only", "");
         return only.isEmpty()
@@ -145,7 +151,7 @@ class OperatorSimulationTest {
         System.out.println("sequences by remedy: "
                 + counts(recoveries.stream()
                         .flatMap(names -> names.stream()
-                                .map(name -> name.replaceAll("^(data|manual)-.*", "$1"))
+                                .map(name -> name.replaceAll("^(data|manual|rejoin)-.*", "$1"))
                                 .distinct())));
         results.stream()
                 .filter(r -> r.remedies().toString().matches(System.getProperty("sim.remedies", "")))

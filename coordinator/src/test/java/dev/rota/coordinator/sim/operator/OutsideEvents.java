@@ -41,6 +41,11 @@ final class OutsideEvents {
             case "snapshot" -> snapshot();
             case "revert" -> revert(hosts(a.at(1)), a.has("with-store"));
             case "install" -> install(hosts(a.at(1)), ShopSteps.release(a.at(2)), a.has("migrate"));
+            case "partition" ->
+                partition(a.list("partition").stream()
+                        .flatMap(name -> hosts(name).stream())
+                        .toList());
+            case "empty" -> hosts(a.at(1)).forEach(this::empty);
             case "reboot" -> reboot(hosts(a.at(1)));
             case "clock" -> world.stepClock(Duration.ofSeconds(a.number("clock")));
             case "back-up-coordinator" -> backUpCoordinator();
@@ -139,7 +144,28 @@ final class OutsideEvents {
                     && !shop.has(Trait.FULL_STOP)) {
                 s.running = release;
                 s.unmigrated = release;
+                shop.replicate(s);
             }
+        }
+    }
+
+    /** The network has failed for a while, and the sides do not find each other again. */
+    private void partition(List<Server> side) {
+        if (previousWasSeen() && quiet() && shop.allServe()) {
+            shop.partition(side);
+            shop.servers().forEach(s -> s.disturbed = true);
+            changed();
+        }
+    }
+
+    /** Somebody deletes the node's data, and starts it again. */
+    private void empty(Server s) {
+        if (previousWasSeen() && quiet() && shop.donor(s.name).isPresent()) {
+            shop.stop(s);
+            s.disturbed = true;
+            shop.empty(s);
+            shop.start(s);
+            changed();
         }
     }
 

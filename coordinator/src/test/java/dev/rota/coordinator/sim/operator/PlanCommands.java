@@ -144,7 +144,16 @@ final class PlanCommands {
             case "reload" -> q.getReloadBuilder().addNames(ShopNode.MODULE).setRollout(a.value("--from"));
             case "reconfigure" ->
                 q.getReconfigureBuilder().setRestart(a.has("--restart")).setLastGood(a.has("--last-good"));
-            case "nodes" -> q.setRestoreNode(a.at(3)).setRestoreBackup(a.value("--backup"));
+            case "nodes" -> {
+                if (a.at(2).equals("rejoin")) {
+                    q.addAllRejoin(a.words().stream()
+                            .skip(3)
+                            .takeWhile(word -> !word.startsWith("--"))
+                            .toList());
+                } else {
+                    q.setRestoreNode(a.at(3)).setRestoreBackup(a.value("--backup"));
+                }
+            }
             default -> {}
         }
         return q;

@@ -3,7 +3,7 @@ package dev.rota.coordinator.sim.operator;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.coordinator.runtime.remedy.RemedyText;
+import dev.rota.coordinator.service.recovery.RemedyText;
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.wire.operator.v1.GetRecoveryRequest;
 import dev.rota.wire.operator.v1.Obstacle;
@@ -37,9 +37,21 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
                     + r.getObstaclesList().stream()
                             .map(o -> "\n    no rollback: " + o.getSentence() + " [" + o.getCode() + "]")
                             .collect(Collectors.joining()));
+            requireShortAndDistinct(r);
             return r;
         } catch (Refusal no) {
             throw new Breach("the adviser gives no answer", String.valueOf(no.getMessage()));
+        }
+    }
+
+    private static void requireShortAndDistinct(Recovery advice) {
+        List<Remedy> all = advice.getRemediesList();
+        if (all.stream().filter(remedy -> !remedy.getSecondary()).count() > 3
+                || all.stream().limit(1).anyMatch(Remedy::getSecondary)) {
+            throw new Breach("the default choices are not the best one and at most two others", text(all));
+        }
+        if (all.stream().map(Remedy::getTitle).distinct().count() < all.size()) {
+            throw new Breach("two remedies have the same title", text(all));
         }
     }
 
@@ -112,7 +124,21 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
         }
     }
 
-    private static Remedy permitted(Remedy remedy, Arguments a) throws Refusal {
+    /** Where Rota asks which side has the data to keep, the operator can tell an emptied one. */
+    boolean keepsEmptySide(Remedy remedy) {
+        List<String> joining = remedy.getStepsList().stream()
+                .flatMap(step -> step.getPlan().getRejoinList().stream())
+                .toList();
+        boolean asks = remedy.getPrecondition().getCode().equals("MEMBERS_DISAGREE");
+        return asks
+                && !joining.isEmpty()
+                && world.shop().servers().stream().allMatch(s -> joining.contains(s.name) || s.store.empty);
+    }
+
+    private Remedy permitted(Remedy remedy, Arguments a) throws Refusal {
+        if (keepsEmptySide(remedy)) {
+            throw new Refusal(Refusal.Kind.USAGE, "the operator keeps the side that has the data");
+        }
         if (remedy.getPrecondition().getBlocks()) {
             throw Refusal.of(new PlanResult.Refused(
                     remedy.getPrecondition().getCode(), remedy.getPrecondition().getSentence()));

@@ -126,6 +126,11 @@ final class Requirements {
                         || kind == OperationKind.FINALIZE
                         || approvers.getOrDefault(plan.id(), Set.of()).stream().anyMatch(by -> !inForce(revoked(by))),
                 "without approval");
+        if (plan.rejoins()) {
+            // The node gets a release that the cluster already runs, converts no data, and never runs beside it with
+            // its own.
+            return;
+        }
         for (PlannedHop hop : plan.hops()) {
             String from = hop.from().text();
             String to = hop.to().text();

@@ -3,7 +3,6 @@ package dev.rota.coordinator.sim.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.plan.rollback.RollbackPlanner;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -148,7 +147,7 @@ class RollbackCommandTest {
                 "join restore",
                 "up --nodes n1; settle; up; settle",
                 s -> assertThat(s.session().advice().getRollbacks(0).getWarningsList())
-                        .noneMatch(warning -> warning.endsWith(RollbackPlanner.STAYS)));
+                        .noneMatch(warning -> warning.endsWith("stays there")));
     }
 
     @Test

@@ -59,6 +59,8 @@ final class Server {
 
     /** Its backups are on the disk, but cannot be read. */
     final Set<String> damaged = new HashSet<>();
+    /** The damaged backups that its agent has tried to read. */
+    final Set<String> foundDamaged = new HashSet<>();
 
     /** When its host was last rebooted, in elapsed time; negative if never. */
     long bootedMs = -1;

@@ -17,7 +17,7 @@ final class Session {
 
     /** What a restored coordinator cannot learn from the agents. */
     private static final Pattern NOT_ON_AGENTS = Pattern.compile(
-            "rota (nodes (?!restore)|releases|rehearse|recover|hold|freezes|windows|identities|plan reject)|answer|lose-jobs|destroy");
+            "rota (nodes (?!restore|rejoin)|releases|rehearse|recover|hold|freezes|windows|identities|plan reject)|answer|lose-jobs|destroy");
 
     private final OperatorWorld world;
     private final Client client;
@@ -110,6 +110,16 @@ final class Session {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         Set<Trait> traits = seed % 3 == 0 ? Trait.DATA_VERSION.withRandom(random) : Trait.random(random);
         return run(seed, traits, session -> new Generator(session, random).runWithOutsideEvents(), false);
+    }
+
+    /** A sequence with partitions, and with nodes that are emptied, replaced or upgraded without Rota. */
+    static Result generateAccidents(long seed) {
+        Random random = new Random(seed * 0x9E3779B97F4A7C15L);
+        Set<Trait> traits = Trait.random(random);
+        while (!traits.contains(Trait.JOIN)) {
+            traits = Trait.random(random);
+        }
+        return run(seed, traits, session -> new Generator(session, random).runAccidents(), false);
     }
 
     static Result replay(Sequence sequence) {

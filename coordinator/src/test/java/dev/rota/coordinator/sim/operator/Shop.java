@@ -146,11 +146,44 @@ final class Shop {
         servers.values().stream()
                 .filter(s -> serves(s) && hasQuorum())
                 .findFirst()
-                .ifPresent(through -> {
-                    members(through).forEach(s -> s.store.writes.set(writes));
-                    acknowledged.set(writes++);
-                    writtenMs.add(clockMs.getAsLong());
-                });
+                .ifPresent(this::writeThrough);
+    }
+
+    private void writeThrough(Server through) {
+        members(through).forEach(s -> s.store.writes.set(writes));
+        acknowledged.set(writes++);
+        writtenMs.add(clockMs.getAsLong());
+    }
+
+    /** The nodes continue as a cluster of their own, and both sides take a write. */
+    void partition(List<Server> side) {
+        int group = ++groups;
+        side.forEach(s -> s.group = group);
+        servers.values().stream()
+                .filter(this::serves)
+                .collect(Collectors.toMap(s -> s.group, s -> s, (first, later) -> first, TreeMap::new))
+                .values()
+                .forEach(this::writeThrough);
+    }
+
+    /** Once the last node of a side has crashed, nothing shows that there was a partition, or that this node has writes of its own. */
+    void giveUpWritesBehindPartition(Server s) {
+        List<Server> others =
+                servers.values().stream().filter(other -> other != s).toList();
+        boolean aloneBesideOthers = members(s).equals(List.of(s))
+                && others.stream().anyMatch(other -> serves(other) && other.store != s.store);
+        if (aloneBesideOthers) {
+            BitSet own = (BitSet) s.store.writes.clone();
+            others.forEach(other -> own.andNot(other.store.writes));
+            acknowledged.andNot(own);
+        }
+    }
+
+    /** The node loses its data, and with it its membership. If it runs, it does so alone. */
+    void empty(Server s) {
+        detach(s);
+        s.store.erase();
+        takeLostWrites();
     }
 
     /** Counts the acknowledged writes that no node has any more, and gives them up. */
@@ -196,10 +229,15 @@ final class Shop {
         onStart.accept(s);
         s.store.version = s.store.empty ? s.installed : Math.max(s.store.version, s.installed);
         s.drained &= !has(Trait.NO_UNDRAIN);
+        replicate(s);
+        elect();
+    }
+
+    /** A node that has just started and the other members exchange the writes that they lack. */
+    void replicate(Server s) {
         List<Server> members = members(s);
         members.forEach(m -> s.store.writes.or(m.store.writes));
         members.forEach(m -> m.store.writes.or(s.store.writes));
-        elect();
     }
 
     void stop(Server s) {

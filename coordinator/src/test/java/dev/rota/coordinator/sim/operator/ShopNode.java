@@ -89,7 +89,13 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         }
         if (ask.getSurvey() && !shop.has(Trait.OLD_AGENTS)) {
             b.getBackupsBuilder().setComplete(true);
-            server.backups.forEach(backup -> b.getBackupsBuilder().addArchives(backup.hop() + "/" + backup.sha256()));
+            for (Server.Backup backup : server.backups) {
+                if (server.foundDamaged.contains(backup.sha256())) {
+                    b.getBackupsBuilder().addDamaged(backup.hop());
+                } else {
+                    b.getBackupsBuilder().addArchives(backup.hop() + "/" + backup.sha256());
+                }
+            }
         }
         if (ask.getSurvey() && shop.has(Trait.DATA_VERSION) && server.store.usable()) {
             b.setDataVersion(version(server.store.version));

@@ -81,6 +81,7 @@ final class ShopSteps {
         List<String> needed = new ArrayList<>(order.getLaterBackupsMap().values());
         needed.add(order.getBackupSha256());
         if (needed.stream().anyMatch(step.server.damaged::contains)) {
+            needed.stream().filter(step.server.damaged::contains).forEach(step.server.foundDamaged::add);
             return "the backup is damaged";
         } else if (step.phase == Phase.CHECK) {
             needed.forEach(sha256 -> read.add(step.rollout + "/" + sha256));
@@ -234,6 +235,7 @@ final class ShopSteps {
                     }
                     if (from == to && server.unmigrated == to && server.store.version < to) {
                         server.running = to;
+                        shop.replicate(server);
                     }
                     shop.start(server);
                     shop.running().stream()

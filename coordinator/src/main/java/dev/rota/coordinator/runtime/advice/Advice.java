@@ -1,0 +1,29 @@
+package dev.rota.coordinator.runtime.advice;
+
+import dev.rota.coordinator.runtime.advice.model.Remedy;
+import dev.rota.coordinator.runtime.advice.model.Rollbacks;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What is wrong with a cluster, and the checked ways out.
+ *
+ * @param problems a few sentences; empty if nothing was found
+ * @param warnings what the operator should know although no remedy applies
+ * @param remedies best first; empty without problems
+ * @param shortlist the names of the remedies that are shown by default
+ */
+public record Advice(
+        String cluster,
+        Optional<String> activeRollout,
+        List<String> problems,
+        List<String> warnings,
+        Impact impact,
+        List<Remedy> remedies,
+        Set<String> shortlist,
+        Rollbacks rollbacks,
+        Optional<LaterChange> laterChange) {
+    /** A reload or a reconfiguration that is the cluster's last change, and the way to undo it. */
+    public record LaterChange(String rollout, Optional<Remedy> undo) {}
+}

@@ -1,0 +1,77 @@
+package dev.rota.coordinator.runtime.advice;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
+import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.turn.CensusResult;
+import dev.rota.coordinator.runtime.advice.model.Situation;
+import dev.rota.coordinator.runtime.doctor.Doctor;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Says in a few sentences what is wrong, with at most one for each node. */
+final class ProblemSummary {
+    private static final int MAX_PROBLEMS = 4;
+
+    private ProblemSummary() {}
+
+    static List<String> of(Situation s) {
+        Map<String, String> bySubject = new LinkedHashMap<>();
+        s.active().ifPresent(r -> {
+            WaitExplanation why = s.why().orElseThrow();
+            bySubject.put(
+                    why.node().orElse(r.id()),
+                    "rollout " + r.id() + " is " + why.state() + (s.standsStill() ? ": " : " and waits for ")
+                            + why.awaited().text());
+        });
+        for (Doctor.Finding finding : findings(s)) {
+            String subject = finding.node().isEmpty() ? finding.code() : finding.node();
+            // That a node is stopped says more than that it was drained before.
+            if (finding.code().equals(DiagnosticCode.STOPPED.name()) || !bySubject.containsKey(subject)) {
+                bySubject.put(subject, finding.sentence());
+            }
+        }
+        if (s.active().isEmpty() && s.mixedReleases()) {
+            String releases =
+                    Lists.reverse(s.releases()).stream().map(Version::text).collect(Collectors.joining(", "));
+            bySubject.putIfAbsent(RefusalCode.MIXED_VERSIONS.name(), "the nodes have different releases: " + releases);
+        }
+        List<String> lines =
+                new ArrayList<>(bySubject.values().stream().limit(MAX_PROBLEMS).toList());
+        if (bySubject.size() > MAX_PROBLEMS) {
+            lines.add("'rota doctor " + s.name() + "' lists more");
+        }
+        return lines;
+    }
+
+    /** A partition comes first and drift last, because one is often the cause and the other only a symptom. What an abort would leave over is no problem yet. */
+    private static List<Doctor.Finding> findings(Situation s) {
+        if (!s.standsStill()) {
+            return List.of();
+        }
+        // In a partition every node has drifted, and that adds nothing.
+        boolean apart = s.has(HoldCode.MEMBERS_DISAGREE);
+        return s.findings().stream()
+                .filter(finding -> s.active().isEmpty() || finding.id().isEmpty())
+                .filter(finding -> !apart || !RefusalCode.DRIFT.matches(finding.code()))
+                .sorted(Comparator.comparing((Doctor.Finding finding) -> RefusalCode.DRIFT.matches(finding.code()))
+                        .thenComparing(finding -> !finding.code().equals(HoldCode.MEMBERS_DISAGREE.name())))
+                .toList();
+    }
+
+    /** What the last rollout has lost and nobody has brought back or accepted. No remedy can, except a restore. */
+    static List<String> warnings(Situation s) {
+        return Streams.findLast(s.rollouts().stream()).filter(r -> s.active().isEmpty()).stream()
+                .flatMap(r -> CensusResult.stillMissing(r, s.survey().nodes()).stream()
+                        .map(loss -> "since rollout " + r.id() + ": " + loss))
+                .toList();
+    }
+}

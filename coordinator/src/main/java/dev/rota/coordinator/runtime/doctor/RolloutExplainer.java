@@ -1,0 +1,60 @@
+package dev.rota.coordinator.runtime.doctor;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.explain.Awaited;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.ledger.EvidenceLedger;
+import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.port.Journal;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.RecipeAdoption;
+import java.util.List;
+import java.util.Optional;
+
+/** Explains what a rollout waits for, from its record and from what lies outside it: agents, recipes and the journal. Thread-safe. */
+public record RolloutExplainer(
+        StateReader state,
+        AgentRegistry agents,
+        RecipeAdoption recipes,
+        ClusterRecipes revisions,
+        Journal journal,
+        Clock clock) {
+    /** The rollout as its next transition will see it. */
+    public RolloutState withCurrentBan(RolloutState s) {
+        return s.status().ended()
+                ? s
+                : EvidenceLedger.preview(
+                        s, revisions.hazards(s.plan(), state.get()).ban(s));
+    }
+
+    public WaitExplanation why(RolloutState stored) {
+        RolloutState s = withCurrentBan(stored);
+        WaitExplanation why = WaitExplanation.explain(
+                        s, state.get().calendar(), n -> agents.node(n).connected(), clock.now(), recipes.status(s))
+                .withEvidence(OutsideChanges.whileWaiting(s, n -> agents.node(n).observation()));
+        return journal.full()
+                .filter(cause -> !s.status().ended())
+                .map(cause -> journalFull(why, cause))
+                .orElseGet(() -> RestoreCheck.explain(why, s, agents::node));
+    }
+
+    /** No result and no answer can be recorded, so the committed state may be behind the nodes. */
+    private static WaitExplanation journalFull(WaitExplanation recorded, String cause) {
+        return new WaitExplanation(
+                RefusalCode.JOURNAL.name(),
+                recorded.state(),
+                Awaited.event("space for the journal: " + cause),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(
+                        "agents keep their results until the journal can record them",
+                        "at the last recorded change, the rollout was waiting for: " + recorded.waitingFor()),
+                List.of());
+    }
+}
