@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.calendar.Scope;
 import dev.rota.coordinator.history.ConfigurationHistory;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.wire.operator.v1.Remedy;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -108,12 +109,11 @@ class ReconfigurationTest {
 
     @Test
     void aNodeThatHasLeftIsNotStartedWithoutAJoin() {
-        after(
-                "join",
-                "edit n1 fatal restart; go --on-failure hold; settle; abort; settle",
-                s -> assertThat(s.session().advice().getRemediesList())
-                        .extracting(Remedy::getName)
-                        .containsExactly("manual-n1"));
+        after("join", "edit n1 fatal restart; go --on-failure hold; settle; abort; settle", s -> {
+            List<Remedy> remedies = s.session().advice().getRemediesList();
+            assertThat(remedies).extracting(Remedy::getName).containsExactly("rejoin-n1", "manual-n1");
+            assertThat(remedies.get(0).getPrecondition().getCode()).isEqualTo("CONFIGURATION_INVALID");
+        });
     }
 
     @Test

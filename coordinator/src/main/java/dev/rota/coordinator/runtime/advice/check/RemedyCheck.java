@@ -61,7 +61,7 @@ public record RemedyCheck(
         return switch (step.getRequestCase()) {
             case FOLLOW -> ControlCheck.follow(s, draft, s.active().orElseThrow());
             case CONTROL, ADOPT_RECIPE -> control(s, draft);
-            case PLAN -> withValidFiles(s, plans.check(s, draft, step.getPlan()));
+            case PLAN -> withValidFiles(s, SuspectEdits.beforeRejoin(s, plans.check(s, draft, step.getPlan())));
             case REPAIR -> withValidFiles(s, repair(s, draft, step));
             case FINALIZE ->
                 plans.check(

@@ -41,6 +41,20 @@ public final class SuspectEdits {
         return remedy;
     }
 
+    /** A rejoin replaces the data, not the files, so a node would fail again with the same edit. */
+    static Remedy beforeRejoin(Situation s, Remedy remedy) {
+        List<String> edited = remedy.verifiedNodes().stream()
+                .filter(s::failsWithEdit)
+                .sorted()
+                .toList();
+        boolean applies =
+                remedy.type() == RemedyType.REJOIN && remedy.precondition().isEmpty() && !edited.isEmpty();
+        return applies
+                ? remedy.assuming(
+                        RefusalCode.CONFIGURATION_INVALID.name(), "if an edit is the cause, " + correction(s, edited))
+                : remedy;
+    }
+
     static String correction(Situation s, List<String> nodes) {
         String how = nodes.stream().allMatch(s::canUndoEdit)
                 ? ", or run 'rota-agent configuration --restore' there"
