@@ -26,7 +26,7 @@ public record Impact(Service service, String sentence) {
                     "the service is down: " + nodes + ", and the outside probe fails ("
                             + s.survey().probeFailure().get() + ")");
         }
-        // A node that only the record has as out of service may have been put back manually.
+        // A node that only the record has as out of service may have been returned manually.
         boolean allSeenFailing = s.nodes().allMatch(node -> s.seen(node).isPresent() && !s.healthy(node));
         if (allSeenFailing || s.has(DiagnosticCode.QUORUM_LOST)) {
             return new Impact(Service.DOWN, "the service is down: " + nodes);

@@ -61,7 +61,7 @@ final class Shortlist {
                 has(better, RemedyType.ROLLBACK_ALL)
                         || (has(better, RemedyType.ROLLBACK)
                                 && remedy.verifiedNodes().size() == 1);
-            // A restore only loses more than a way back that keeps the data.
+            // A restore only loses more than a rollback that keeps the data.
             case RESTORE ->
                 better.stream()
                         .anyMatch(other -> other.direction() == Direction.ROLLBACK

@@ -84,7 +84,7 @@ public final class RollbackSearch {
         List<Remedy> ways = new ArrayList<>(
                 others.stream().flatMap(other -> asRollback(other).stream()).toList());
         if (!s.standsStill() && !ways.isEmpty()) {
-            // The running rollout is on its way back already.
+            // The running rollout is a rollback already.
             return ways;
         }
         if (!progress.undone() || progress.hasLeftovers()) {
