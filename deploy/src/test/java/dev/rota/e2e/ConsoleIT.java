@@ -87,7 +87,7 @@ class ConsoleIT {
             assertThat(admin.text("#trouble")).contains("2 of 3 nodes", "shop-1 is held");
             assertSound(admin);
             String choices = admin.url();
-            admin.follow("#do-downgrade");
+            chooseDowngrade();
             assertSound(admin);
             admin.follow("#confirm");
             assertThat(Json.text(scene.rollout(), "state"))
@@ -96,12 +96,12 @@ class ConsoleIT {
             approve();
 
             admin.open(choices);
-            admin.follow("#do-downgrade");
+            chooseDowngrade();
             admin.script("document.querySelector('[name=seen]').value = 'earlier'");
             admin.follow("#confirm");
             assertThat(admin.text("#refusal")).contains("NOT_NOW");
             admin.open(choices);
-            admin.follow("#do-downgrade");
+            chooseDowngrade();
             admin.follow("#confirm");
             admin.awaitText("#state", "succeeded");
             assertThat(scene.product().verify("1.0")).isEmpty();
@@ -466,4 +466,7 @@ class ConsoleIT {
                 .isZero();
         assertThat(browser.errors()).as("log at %s", browser.url()).isEmpty();
     }
+
+/** The held rollout can roll itself back, so the new plan is among the folded choices. */
+private void chooseDowngrade() { admin.click("#other-choices summary"); admin.follow("#do-downgrade"); }
 }
