@@ -467,6 +467,9 @@ class ConsoleIT {
         assertThat(browser.errors()).as("log at %s", browser.url()).isEmpty();
     }
 
-/** The held rollout can roll itself back, so the new plan is among the folded choices. */
-private void chooseDowngrade() { admin.click("#other-choices summary"); admin.follow("#do-downgrade"); }
+    /** The held rollout can roll itself back, so the new plan is among the folded choices. */
+    private void chooseDowngrade() {
+        admin.click("#other-choices summary");
+        admin.follow("#do-downgrade");
+    }
 }
