@@ -89,11 +89,11 @@ class ReleasedServerIT {
         assertThat(sh("containers")).isEqualTo(containers);
 
         openTheWindow();
-        assertThat(sh(STATE)).isEqualTo("2.0.1\n2\nbefore\nno unless-stopped");
+        assertThat(sh(STATE)).isEqualTo("2.0.1\n2\nbefore\nunless-stopped");
 
         sh("echo later > db/row");
         rota("rollback wiki --accept-loss --yes", DONE);
-        assertThat(sh("stays; " + STATE)).isEqualTo("2.0.0\n2\nbefore\nno unless-stopped");
+        assertThat(sh("stays; " + STATE)).isEqualTo("2.0.0\n2\nbefore\nunless-stopped");
     }
 
     /** A self-upgrade waits for the end of all rollouts, so the package is installed manually. */
@@ -116,11 +116,11 @@ class ReleasedServerIT {
         assertThat(sh("cat data/schema")).isEqualTo("3");
 
         rota("rollback wiki --accept-loss --yes", DONE);
-        assertThat(sh("stays; " + STATE)).isEqualTo("2.0.0\n2\nbefore\nno unless-stopped");
+        assertThat(sh("stays; " + STATE)).isEqualTo("2.0.0\n2\nbefore\nunless-stopped");
 
         sh("image wiki:2.0.1 2.0.1; rota releases fetch wiki 2.0.1; rota releases review compose 2.0.1 --accept");
         openTheWindow();
-        assertThat(sh("stays; " + STATE)).isEqualTo("2.0.1\n2\nbefore\nno unless-stopped");
+        assertThat(sh("stays; " + STATE)).isEqualTo("2.0.1\n2\nbefore\nunless-stopped");
     }
 
     /** Follows the rollout that the policy then starts. */
