@@ -7,6 +7,15 @@ app() { publish "$1" "latest $2.0.0" application "APP_SCHEMA=$2" APP_PORT=8080 A
 # part REPOSITORY NUMBER [SETTING]...: the same without data.
 part() { publish "$1" "latest $2.0.0" application "APP_SCHEMA=$2" APP_PORT=8080 "${@:3}"; }
 
+# wrap_in_index REPOSITORY NOTE: points latest at a new index around the image that was published last.
+wrap_in_index() {
+    local manifest=/var/tmp/manifest.json type=application/vnd.oci.image.index.v1+json
+    echo "{\"schemaVersion\": 2, \"mediaType\": \"$type\", \"annotations\": {\"note\": \"$2\"}, \"manifests\": [{
+        \"mediaType\": \"application/vnd.oci.image.manifest.v1+json\", \"digest\": \"$(digest $manifest)\", \"size\": $(stat -c %s $manifest),
+        \"platform\": {\"os\": \"linux\", \"architecture\": \"$(dpkg --print-architecture)\"}}]}" |
+        curl -fsS -X PUT --data-binary @- -H "Content-Type: $type" "$api/$1/manifests/latest"
+}
+
 # start PROJECT: with the Compose file on standard input.
 start() {
     mkdir -p "/srv/$1" && cd "/srv/$1" && cat > compose.yaml

@@ -1,5 +1,7 @@
 package dev.rota.e2e;
 
+import java.util.ArrayList;
+import java.util.List;
 import static dev.rota.e2e.Scene.DONE;
 import static dev.rota.e2e.Scene.ENDED_BADLY;
 import static dev.rota.e2e.Scene.HELD;
@@ -219,6 +221,46 @@ class ComposeHabitsIT {
                         sh(
                                 "cd /srv/stats; HOME=/home/ops stays; state stats; ls -d /home/ops/stats/db.sqlite3; leave stats"))
                 .isEqualTo("1 database 1 files 1\n/home/ops/stats/db.sqlite3");
+    }
+
+    @Test
+    void aNoteAboutPythonHoldsNoContainer() throws IOException, InterruptedException {
+        sh("""
+                app example/chat 1
+                start chat <<< 'services: {web: {image: example/chat, volumes: [./data:/data]}}'
+                join_all chat; app example/chat 2
+                mkdir -p /tmp/notes; cat > /tmp/notes/upgrade.md <<'END'
+                # Upgrading to v2.0.0
+
+                ## Minimum supported Python version
+
+                The minimum supported Python version has been increased from v3.9 to v3.10.
+                You will need Python 3.10 or later to run this release.
+                END
+                rota releases import compose.chat /tmp/notes
+                """);
+        assertThat(site.rota("upgrade chat" + YES, DONE)).doesNotContain("manual step");
+        assertThat(sh("cd /srv/chat; releases; leave chat")).isEqualTo("2");
+    }
+
+    @Test
+    void aNewIndexIsNoUpdateAndOldImagesAreRemoved() throws IOException, InterruptedException {
+        sh("""
+                app example/pins 1; wrap_in_index example/pins first
+                start pins <<< 'services: {web: {image: example/pins, volumes: [./data:/data]}}'
+                join_all pins; wrap_in_index example/pins second
+                """);
+        assertThat(site.rota("upgrade pins" + YES, REFUSED)).contains("ALREADY_THERE");
+
+        List<String> images = new ArrayList<>();
+        for (int release = 2; release <= 6; release++) {
+            sh("app example/pins " + release);
+            site.rota("upgrade pins" + YES, DONE);
+            images.add(sh("cd /srv/pins; containers | xargs docker inspect -f '{{.Image}}'"));
+        }
+        assertThat(sh("docker image ls --all --quiet --no-trunc; leave pins"))
+                .contains(images.subList(2, 5))
+                .doesNotContain(images.subList(0, 2));
     }
 
     private void await(String script) {
