@@ -1,4 +1,5 @@
 package dev.rota.enrollment;
+import dev.rota.wire.enrollment.v1.JoiningCoordinator;
 
 import com.google.protobuf.ByteString;
 import dev.rota.net.PemFiles;
@@ -89,9 +90,19 @@ public final class Enrollment {
      * @param node empty for an operator
      * @return the result, which always lists coordinators
      */
-    public IssuedCertificate enroll(String token, Optional<JoiningNode> node, IdentityFiles files)
-            throws IOException, InterruptedException {
-        if (Files.exists(files.ca())
+    public IssuedCertificate enroll(String token, Optional<JoiningNode> node, IdentityFiles files) throws IOException, InterruptedException {
+    EnrollRequest.Builder request = EnrollRequest.newBuilder();
+    node.ifPresent(request::setNode);
+    return enroll(token, request, files);
+}
+
+/** Like {@link #enroll}, for a coordinator. The result has its setup. */
+public IssuedCertificate enrollCoordinator(String token, JoiningCoordinator coordinator, IdentityFiles files) throws IOException, InterruptedException {
+    return enroll(token, EnrollRequest.newBuilder().setCoordinator(coordinator), files);
+}
+
+private IssuedCertificate enroll(String token, EnrollRequest.Builder request, IdentityFiles files) throws IOException, InterruptedException {
+if (Files.exists(files.ca())
                 && PemFiles.certificates(files.ca()).stream().noneMatch(authorities::contains)) {
             throw invalid(
                     files.ca() + " belongs to another installation of Rota and is never overwritten; move "
@@ -101,10 +112,7 @@ public final class Enrollment {
         if (Stream.of(files.ca(), files.certificate(), files.key()).distinct().count() < 3) {
             throw invalid("joining writes the CA, the certificate and the key, so 'tls' must name three files", null);
         }
-        EnrollRequest.Builder request = EnrollRequest.newBuilder()
-                .setToken(token.strip())
-                .setPublicKey(ByteString.copyFrom(files.pendingKey()));
-        node.ifPresent(request::setNode);
+        request.setToken(token.strip()).setPublicKey(ByteString.copyFrom(files.pendingKey()));
         String bundle = authorities.stream().map(RotaCertificates::pem).collect(Collectors.joining());
         ChannelCredentials verified = TlsChannelCredentials.newBuilder()
                 .trustManager(new ByteArrayInputStream(bundle.getBytes(StandardCharsets.US_ASCII)))
@@ -112,7 +120,10 @@ public final class Enrollment {
         IssuedCertificate issued = LeaderCalls.call(
                 coordinators,
                 address -> open(address, verified),
-                channel -> stub(channel).enroll(request.build()));
+                channel -> {
+    if (request.hasCoordinator()) { request.getCoordinatorBuilder().setReached(channel.authority()); }
+    return stub(channel).enroll(request.build());
+});
         files.install(bundle, issued.getCertificate());
         Set<String> all = new LinkedHashSet<>(coordinators);
         all.addAll(issued.getCoordinatorsList());

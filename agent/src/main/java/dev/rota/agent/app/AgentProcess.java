@@ -54,8 +54,7 @@ final class AgentProcess {
                 instance(settings.data()));
         this.terms = new TermStore(settings.data());
         this.link = new CoordinatorLink(
-                identity,
-                settings.coordinators(),
+                identity, Wiring.coordinators(settings),
                 channels,
                 terms,
                 Executors.newSingleThreadScheduledExecutor(r -> Wiring.daemon(r, "link")),

@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import dev.rota.enrollment.KnownCoordinators;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.config.Settings;
@@ -55,7 +56,9 @@ final class Wiring {
                 settings.tls().ca(), settings.tls().cert(), settings.tls().key());
     }
 
-    static TlsChannels channels(IdentityFiles files) {
+    static KnownCoordinators coordinators(Settings settings) { return new KnownCoordinators(settings.coordinators(), settings.data()); }
+
+static TlsChannels channels(IdentityFiles files) {
         return new TlsChannels(
                 files.ca().toFile(), files.certificate().toFile(), files.key().toFile());
     }
@@ -65,7 +68,7 @@ final class Wiring {
         Thread thread = daemon(
                 new CertificateRenewal(
                         () -> identity(settings.get()),
-                        () -> settings.get().coordinators(),
+                        () -> coordinators(settings.get()).all(),
                         Wiring::channels,
                         Clock.systemUTC()),
                 "renewal");

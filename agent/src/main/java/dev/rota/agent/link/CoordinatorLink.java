@@ -1,5 +1,7 @@
 package dev.rota.agent.link;
+import dev.rota.wire.agent.v1.CoordinatorAddresses;
 
+import dev.rota.enrollment.KnownCoordinators;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.configuration.ConfigurationMonitor;
@@ -59,7 +61,9 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     private final ChannelFactory channels;
     private final TermStore terms;
     private final ScheduledExecutorService thread;
-    private final CoordinatorSelector route;
+    private final KnownCoordinators coordinators;
+private final CoordinatorSelector route;
+private final FailoverProbe failover;
     private final SilenceTimeout patience = new SilenceTimeout(System::nanoTime);
     private final RejectionLog refusals;
     private final CoordinatorArtifacts artifacts = new CoordinatorArtifacts();
@@ -87,8 +91,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
      * @param thread a single thread that belongs to this link
      */
     public CoordinatorLink(
-            AgentIdentity identity,
-            List<String> coordinators,
+            AgentIdentity identity, KnownCoordinators coordinators,
             ChannelFactory channels,
             TermStore terms,
             ScheduledExecutorService thread,
@@ -98,7 +101,9 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         this.terms = terms;
         this.thread = thread;
         this.route = new CoordinatorSelector(coordinators, new Backoff(random));
-        this.refusals = new RejectionLog(identity.node(), coordinators.size(), System::nanoTime);
+        this.refusals = new RejectionLog(identity.node(), coordinators.all().size(), System::nanoTime);
+this.coordinators = coordinators;
+this.failover = new FailoverProbe(coordinators, channels, System::nanoTime);
     }
 
     public boolean connected() {
@@ -302,7 +307,8 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             }
             case REHEARSE -> copies.rehearse(message.getRehearse());
             case CANCEL_REHEARSAL -> copies.cancel(message.getCancelRehearsal());
-            case END_WAIT -> steps.endWait(message.getEndWait());
+            case COORDINATORS -> learn(message.getCoordinators());
+case END_WAIT -> steps.endWait(message.getEndWait());
             case PREFETCH -> steps.prefetch(message.getPrefetch());
             case RESULT_ACK -> steps.acknowledge(message.getResultAck().getId());
             case OBSERVE -> {
@@ -356,6 +362,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         welcomed = true;
         memberLists = new MemberListFilter(welcome);
         refusals.welcomed();
+if (welcome.hasCoordinators()) { learn(welcome.getCoordinators()); } else { failover.reset(""); }
         Duration spread = Duration.ofMillis(Integer.toUnsignedLong(welcome.getReconnectSpreadMs()));
         route.spread(spread);
         patience.spread(spread);
@@ -372,7 +379,16 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         looks.request(Observe.getDefaultInstance());
     }
 
-    private interface Listing {
+    private void learn(CoordinatorAddresses announced) {
+    failover.reset(announced.getLeader());
+    try {
+        coordinators.learn(announced.getAddressesList());
+    } catch (IOException e) {
+        LOG.warn("the coordinators' addresses will not survive a restart: {}", e.toString());
+    }
+}
+
+private interface Listing {
         AgentMessage list() throws InterruptedException;
     }
 
@@ -397,8 +413,8 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                         .setAt(Timestamp.newBuilder()
                                 .setSeconds(now.getEpochSecond())
                                 .setNanos(now.getNano()))
-                        .setRoundTripMs((int) roundTripMs))
-                .build());
+                        .setRoundTripMs((int) roundTripMs).setOtherCoordinatorsUnreachable(failover.unreachable())).build());
+failover.poll(task -> { Thread probe = new Thread(task, "failover-probe"); probe.setDaemon(true); probe.start(); });
     }
 
     private void resend(JobManager steps) {

@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.enrollment.KnownCoordinators;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,22 +14,23 @@ final class CoordinatorSelector {
     /** The number of consecutive redirects followed without backoff. Coordinators that disagree must not cause a busy loop. */
     private static final int MAX_REDIRECTS = 3;
 
-    private static final Pattern ADDRESS = Pattern.compile("[A-Za-z0-9._:\\[\\]-]{1,260}:\\d{1,5}");
+    
 
-    private final List<String> coordinators;
+    private final KnownCoordinators known;
     private final Backoff backoff;
     private Optional<String> leader = Optional.empty();
     private int next;
     private int redirects;
+private boolean restart;
 
-    CoordinatorSelector(List<String> coordinators, Backoff backoff) {
-        this.coordinators = List.copyOf(coordinators);
+    CoordinatorSelector(KnownCoordinators known, Backoff backoff) { this.known = known;
         this.backoff = backoff;
     }
 
     /** The coordinator to try now. */
     String current() {
-        return leader.orElseGet(() -> coordinators.get(next));
+        List<String> coordinators = known.all();
+return leader.orElseGet(() -> coordinators.get(next % coordinators.size()));
     }
 
     /**
@@ -41,11 +43,12 @@ final class CoordinatorSelector {
      */
     Duration ended(Optional<String> named, Duration took) {
         Optional<String> elsewhere = named.filter(
-                        address -> ADDRESS.matcher(address).matches())
+                        KnownCoordinators::isAddress)
                 .filter(address -> !address.equals(current()));
         if (elsewhere.isEmpty()) {
             leader = Optional.empty();
-            next = (next + 1) % coordinators.size();
+            next = restart ? 0 : (next + 1) % known.all().size();
+restart = false;
             return backoff.next(took);
         }
         leader = elsewhere;
@@ -65,5 +68,7 @@ final class CoordinatorSelector {
     void good() {
         backoff.reset();
         redirects = 0;
+// Behind a proxy, the coordinators' own addresses may be out of reach, so the configured ones are tried first.
+restart = !known.learned().isEmpty() && !known.learned().contains(current());
     }
 }

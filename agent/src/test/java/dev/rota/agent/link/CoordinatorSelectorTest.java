@@ -1,5 +1,7 @@
 package dev.rota.agent.link;
 
+import dev.rota.enrollment.KnownCoordinators;
+import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -12,7 +14,7 @@ class CoordinatorSelectorTest {
     private static final Optional<String> NOWHERE = Optional.empty();
 
     private final CoordinatorSelector route =
-            new CoordinatorSelector(List.of("c1:1", "c2:1", "c3:1"), new Backoff(new SplittableRandom(1)));
+            new CoordinatorSelector(new KnownCoordinators(List.of("c1:1", "c2:1", "c3:1"), Path.of("/dev/null")), new Backoff(new SplittableRandom(1)));
 
     @Test
     void triesOneAfterTheOther() {

@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.enrollment.KnownCoordinators;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -85,9 +86,7 @@ class LinkContractTest {
         Path data = dir.resolve("data");
         TermStore terms = new TermStore(Files.createDirectories(data));
         AgentIdentity identity = new AgentIdentity("n1", "1", recipe.name(), recipe.digest(), "boot", "one");
-        CoordinatorLink link = new CoordinatorLink(
-                identity,
-                coordinators,
+        CoordinatorLink link = new CoordinatorLink(identity, new KnownCoordinators(coordinators, Path.of("/dev/null")),
                 (target, executor) -> InProcessChannelBuilder.forName(target)
                         .executor(executor)
                         .build(),

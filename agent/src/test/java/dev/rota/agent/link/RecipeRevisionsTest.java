@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.enrollment.KnownCoordinators;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -52,8 +53,7 @@ class RecipeRevisionsTest {
         coordinator = new FakeCoordinator(address);
         TermStore terms = new TermStore(data);
         link = new CoordinatorLink(
-                new AgentIdentity("n1", "1", "shop", CURRENT.digest(), "boot", "one"),
-                List.of(address),
+                new AgentIdentity("n1", "1", "shop", CURRENT.digest(), "boot", "one"), new KnownCoordinators(List.of(address), Path.of("/dev/null")),
                 (target, executor) -> InProcessChannelBuilder.forName(target)
                         .executor(executor)
                         .build(),

@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.enrollment.KnownCoordinators;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -71,8 +72,7 @@ class RehearsalLinkTest {
         recipe = RecipeLoader.load(site.recipe());
         TermStore terms = new TermStore(Files.createDirectories(dir.resolve("data")));
         link = new CoordinatorLink(
-                new AgentIdentity("n1", "1", recipe.name(), recipe.digest(), "boot", "one"),
-                List.of(name),
+                new AgentIdentity("n1", "1", recipe.name(), recipe.digest(), "boot", "one"), new KnownCoordinators(List.of(name), Path.of("/dev/null")),
                 (target, executor) -> InProcessChannelBuilder.forName(target)
                         .executor(executor)
                         .build(),

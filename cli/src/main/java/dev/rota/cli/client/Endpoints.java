@@ -1,5 +1,7 @@
 package dev.rota.cli.client;
+import io.grpc.ClientInterceptors;
 
+import java.util.Optional;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import io.grpc.Channel;
@@ -43,7 +45,8 @@ final class Endpoints implements AutoCloseable {
     private final Function<String, ManagedChannel> connector;
     private final Pacer pacer;
     private final Map<String, ManagedChannel> channels = new LinkedHashMap<>();
-    private int current;
+    private final AnnouncedCoordinators announced = new AnnouncedCoordinators();
+private int current;
 
     /**
      * Creates the endpoints without connecting.
@@ -70,7 +73,8 @@ final class Endpoints implements AutoCloseable {
      * leader. A coordinator that is slow to accept a connection gets its full timeout only if no other one has responded.
      */
     <T, E extends Exception, F extends Exception> T first(Attempt<T, E, F> attempt) throws E, F {
-        Duration end = pacer.uptime().plus(ELECTION);
+        adoptAnnounced();
+Duration end = pacer.uptime().plus(ELECTION);
         boolean patient = addresses.size() == 1;
         while (true) {
             Round<T> round = round(attempt, patient);
@@ -146,15 +150,18 @@ final class Endpoints implements AutoCloseable {
     }
 
     /** The channel to the current coordinator. */
-    Channel channel() {
-        return managed();
-    }
+    Channel channel() { return ClientInterceptors.intercept(managed(), announced); }
+
+/** The addresses of all coordinators, if a leader has sent them. */
+Optional<List<String>> announced() { return announced.latest(); }
+
+private void adoptAnnounced() {
+    announced().orElse(List.of()).stream().filter(address -> !addresses.contains(address)).limit(Math.max(0, MAX_FOUND - addresses.size())).toList().forEach(addresses::add);
+}
 
     private Channel connected() {
         ManagedChannel channel = managed();
-        if (connects(channel)) {
-            return channel;
-        }
+        if (connects(channel)) { return ClientInterceptors.intercept(channel, announced); }
         throw CommandFailure.passing(ExitCode.NO_COORDINATOR, "the connection timed out", "", null);
     }
 
@@ -197,7 +204,8 @@ final class Endpoints implements AutoCloseable {
         CommandFailure located = CallFailures.elsewhere(failure)
                 ? CallFailures.unreachable(List.of(failure), List.of(addresses.get(current)), identity)
                 : failure;
-        if (!follow(failure, Set.of())) {
+        adoptAnnounced();
+if (!follow(failure, Set.of())) {
             skip(List.of());
         }
         return located;

@@ -1,5 +1,9 @@
 package dev.rota.cli.client;
+import dev.rota.wire.operator.v1.AccessControlGrpc;
+import dev.rota.wire.operator.v1.CreateTokenRequest;
+import dev.rota.wire.operator.v1.CreatedToken;
 
+import java.util.Optional;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
 import dev.rota.wire.operator.v1.CoordinatorList;
@@ -162,7 +166,16 @@ public final class OperatorClient implements AutoCloseable {
         return call(timeout.plus(AGENTS_ASKED), stub -> stub.acceptNodes(request));
     }
 
-    public CoordinatorList coordinators() {
+    /** The addresses of all coordinators, if a leader has sent them with a response. */
+public Optional<List<String>> announcedCoordinators() { return endpoints.announced(); }
+
+/** Creates a join token. An older coordinator would take a coordinator's token for a node's. */
+public CreatedToken createToken(CreateTokenRequest request) {
+    if (!request.getCoordinator().isEmpty()) { OptionSupport.requireLevel("--coordinator NAME", OptionSupport.COORDINATOR_TOKENS_LEVEL, coordinators()); }
+    return call(AccessControlGrpc.getCreateTokenMethod(), request);
+}
+
+public CoordinatorList coordinators() {
         return call(stub -> stub.listCoordinators(ListCoordinatorsRequest.getDefaultInstance()));
     }
 

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.runtime.access.CoordinatorPromotion;
+import dev.rota.coordinator.service.access.CoordinatorAdmission;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.access.KnownCertificate;
@@ -31,7 +33,7 @@ import java.util.concurrent.Executor;
 /** Wires tokens, enrolment, renewal and revocation. */
 record AccessWiring(List<BindableService> services, RevocationGuard guard) {
     static AccessWiring start(
-            CoordinatorConfig config, Coordinator c, PeerClients peers, Executor executor, ResourceStack resources)
+            CoordinatorConfig config, Coordinator c, PeerClients peers, CoordinatorAdmission.Host host, Executor executor, ResourceStack resources)
             throws IOException {
         Clock clock = c.clock();
         AuthorityStore store = new AuthorityStore(
@@ -50,11 +52,13 @@ record AccessWiring(List<BindableService> services, RevocationGuard guard) {
 
         RequestGate gate = new RequestGate(c.reads(), c.members(), executor);
         Issuer issuer = new Issuer(store, c.members(), clock);
-        EnrollmentService enrollment = new EnrollmentService(gate, records, issuer, c.nodeChanges()::admit, clock);
+        CoordinatorAdmission coordinators = new CoordinatorAdmission(c.members(), c.memberChanges(), host);
+c.onTick(new CoordinatorPromotion(records, c.members(), c.memberChanges())::poll);
+EnrollmentService enrollment = new EnrollmentService(gate, records, issuer, c.nodeChanges()::admit, coordinators, clock);
         return new AccessWiring(
                 List.of(
                         OperatorServices.access(
-                                new TokenService(gate, records, issuer, clock),
+                                new TokenService(gate, records, issuer, coordinators, clock),
                                 new IdentityService(gate, records, clock)),
                         OperatorServices.enrollment(enrollment),
                         OperatorServices.renewal(enrollment),

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.app;
 
+import java.util.List;
+import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.config.CoordinatorConfig;
@@ -36,7 +38,8 @@ final class CheckCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         CoordinatorConfig config = option.load();
         GrpcServer.check(ConfigOption.tls(config));
-        PeerSettings.peers(config);
+        List<CoordinatorConfig.Member> members = new MemberDirectory(config).all();
+PeerSettings.peers(config, members);
         if (config.web().isPresent()) {
             var unused = ConsoleServer.certificate(config.web().get());
         }
@@ -46,8 +49,8 @@ final class CheckCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         out.println(option.file() + ": valid: coordinator " + config.name() + " on " + config.listen()
                 + ", clusters: " + config.inventory().clusters().size() + ", nodes: " + nodes + ", "
-                + PeerSettings.summary(config));
-        PeerSettings.warnings(config).forEach(warning -> out.println("warning: " + warning));
+                + PeerSettings.summary(members));
+        PeerSettings.warnings(members).forEach(warning -> out.println("warning: " + warning));
         config.notifications().forEach(t -> out.println(NotificationTester.summary(t)));
         return (notify == null ? ExitCode.OK : NotificationTester.send(config, notify, out)).code();
     }

@@ -68,6 +68,7 @@ final class ConfigReloader {
             return "the last reload changed nothing: " + reasons;
         }
         coordinator.clocks().limit(next.clockSkew());
+coordinator.members().settings(next.shared());
         coordinator.notifications().reconfigure(next.notifications(), messenger, store);
         Inventory effective = coordinator.config().inventory();
         warnOfOverrides(next.inventory(), effective);

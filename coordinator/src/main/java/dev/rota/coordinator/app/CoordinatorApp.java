@@ -1,5 +1,7 @@
 package dev.rota.coordinator.app;
+import dev.rota.coordinator.grpc.transport.AddressAnnouncement;
 
+import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ProgramVersion;
@@ -102,21 +104,23 @@ public final class CoordinatorApp implements AutoCloseable {
         DirectoryArtifactStore artifacts = DirectoryArtifactStore.open(DataLayout.artifacts(config.data()));
         ReplicatedStepLogs logs = resources.add(AuditWiring.stepLogs(config.data()));
         AgentConnections agents = new AgentConnections();
-        RaftJournal journal = resources.add(
-                new RaftJournal(DataLayout.journal(config.data()), config.name(), PeerSettings.peers(config)));
+        MemberDirectory directory = new MemberDirectory(config);
+RaftJournal journal = resources.add(
+                new RaftJournal(DataLayout.journal(config.data()), config.name(), PeerSettings.peers(config, directory.all())));
         ExternalCheckRunner outside = resources.add(new ExternalCheckRunner());
         ExternalNotificationTransport transport = resources.add(new ExternalNotificationTransport());
         Coordinator coordinator = resources.add(new Coordinator(
                 journal,
                 agents,
                 config.inventory(),
-                new CoordinatorAddresses(config.name(), PeerSettings.addresses(config)),
+                new CoordinatorAddresses(config.name(), PeerSettings.addresses(directory.all())),
                 config.recipes(),
                 logs,
                 clock,
                 fatal,
                 new ExternalMonitoring(outside, config.checks(), config.commands(), config.review())));
         coordinator.clocks().limit(config.clockSkew());
+coordinator.members().settings(config.shared());
         coordinator.config().use(coordinator.config().settings().with(config.releases()));
         coordinator
                 .notifications()
@@ -134,7 +138,8 @@ public final class CoordinatorApp implements AutoCloseable {
 
         ExecutorService watchers = Executors.newCachedThreadPool(CoordinatorApp::watcher);
         resources.add(watchers::shutdownNow);
-        PeerWiring peers = PeerWiring.start(config, coordinator, artifacts, watchers, clock, resources);
+        PeerAddresses addresses = new PeerAddresses(config, directory, journal, coordinator.members());
+PeerWiring peers = PeerWiring.start(config, coordinator, addresses, artifacts, watchers, clock, resources);
         Catalogue catalogue = peers.catalogue();
         AgentLinkSettings settings = AgentLinkSettings.of(
                 config.heartbeat(),
@@ -150,7 +155,7 @@ public final class CoordinatorApp implements AutoCloseable {
                 coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), ProgramVersion.text());
         coordinator.notifications().adviseWith(api.recovery()::remedy);
         BindableService operators = OperatorServices.operator(api);
-        AccessWiring access = AccessWiring.start(config, coordinator, peers.clients(), watchers, resources);
+        AccessWiring access = AccessWiring.start(config, coordinator, peers.clients(), addresses, watchers, resources);
         List<BindableService> services = new ArrayList<>(access.services());
         services.addAll(List.of(agentLink, operators, OperatorServices.inventory(api.inventory()), peers.service()));
         ConsoleServices shared = shared(coordinator, api, audit, peers, watchers);
@@ -176,7 +181,7 @@ public final class CoordinatorApp implements AutoCloseable {
                 tls,
                 VerifiedCertificateCache.in(DataLayout.knownCertificates(config.data()), tls.ca()),
                 services,
-                List.of(audit.interceptor(), access.guard())));
+                List.of(audit.interceptor(), access.guard(), new AddressAnnouncement(coordinator.members()))));
         // Closed before the server: it ends the streams the server would wait for.
         resources.add(agentLink);
         MetricsWiring.start(config, coordinator, console, resources);

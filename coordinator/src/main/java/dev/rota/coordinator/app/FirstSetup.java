@@ -79,10 +79,7 @@ record FirstSetup(
                                         ? "this coordinator is set up"
                                         : "choose another directory with --identity"));
             }
-            if (!Files.isWritable(existingAncestor(file))) {
-                throw new IOException(existingAncestor(file)
-                        + " is not writable; run this command as root, or give --data and --config");
-            }
+requireWritable(file);
         }
     }
 
@@ -109,10 +106,7 @@ record FirstSetup(
                         ? identity
                         : existing.resolve(existing.relativize(identity).getName(0)));
 
-        Files.createDirectories(Objects.requireNonNull(config.getParent()));
-        IdentityFiles.replace(
-                config,
-                """
+        writeConfiguration("""
                 # Nodes that join with a token need no entry here. Reload this file with SIGHUP.
                 name: %s
                 data: %s
@@ -130,8 +124,7 @@ record FirstSetup(
                                         local ? "passages" : "always")
                         + (local ? "# On loopback, an agent that ends is noticed at once.\nheartbeat: 15s\n" : "")
                         + mirror.map(m -> "releases:\n  mirror: " + quoted(m) + "\n")
-                                .orElse(""),
-                "rw-r-----");
+                                .orElse(""));
         Path environment = config.resolveSibling("coordinator.env");
         if (local && config.equals(SYSTEM_CONFIG) && !Files.exists(environment)) {
             IdentityFiles.replace(
@@ -139,8 +132,13 @@ record FirstSetup(
                     "# Saves memory. Remove this line if the coordinator is to serve hundreds of nodes.\nROTA_SMALL=yes\n",
                     "rw-r--r--");
         }
-        if (Ownership.isRoot()) {
-            Files.getFileAttributeView(config, PosixFileAttributeView.class)
+        }
+
+/** Writes the configuration file, which the coordinator's group may read. */
+void writeConfiguration(String text) throws IOException {
+Files.createDirectories(Objects.requireNonNull(config.getParent()));
+IdentityFiles.replace(config, text, "rw-r-----");
+if (Ownership.isRoot()) { Files.getFileAttributeView(config, PosixFileAttributeView.class)
                     .setGroup(Files.readAttributes(data, PosixFileAttributes.class)
                             .group());
         }
@@ -242,7 +240,11 @@ record FirstSetup(
         return InetSocketAddress.createUnresolved(Objects.requireNonNullElse(m.group(1), m.group(2)), port);
     }
 
-    private static Path existingAncestor(Path path) {
+    static void requireWritable(Path file) throws IOException {
+if (!Files.isWritable(existingAncestor(file))) { throw new IOException(existingAncestor(file) + " is not writable; run this command as root, or give --data and --config"); }
+}
+
+private static Path existingAncestor(Path path) {
         Path existing = path;
         while (!Files.exists(existing)) {
             existing = Objects.requireNonNull(existing.getParent());

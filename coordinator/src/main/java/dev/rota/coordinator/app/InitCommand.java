@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.security.Names;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.app.common.Ownership;
@@ -186,7 +187,7 @@ final class InitCommand implements Callable<Integer> {
     /** Returns whether the coordinator was started. */
     private boolean setUp(FirstSetup setup) throws IOException, InterruptedException {
         for (String host : setup.addresses()) {
-            if (!host.matches("[A-Za-z0-9._-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*")) {
+            if (!Names.isHost(host)) {
                 throw new IllegalArgumentException(
                         "--address '" + host + "': expected a host name or IP address, without a port");
             }

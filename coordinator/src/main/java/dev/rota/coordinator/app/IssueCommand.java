@@ -1,5 +1,8 @@
 package dev.rota.coordinator.app;
 
+import java.nio.file.Files;
+import dev.rota.enrollment.IdentityFiles;
+import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.security.Authority;
@@ -64,7 +67,14 @@ final class IssueCommand implements Runnable {
             return Authority.open(DataLayout.authority(data.toAbsolutePath().normalize()), Instant::now);
         }
 
-        int write(Credentials credentials, String subject, CommandSpec spec) throws IOException {
+        /** Stores the coordinators' addresses with an operator's identity, if this coordinator has learned any. */
+void listCoordinators() throws IOException {
+    String addresses = MemberDirectory.stored(data).stream().map(member -> member.address() + "\n").collect(Collectors.joining());
+    Path file = out.resolve(IdentityFiles.COORDINATORS);
+    if (!addresses.isEmpty() && Files.notExists(file)) { IdentityFiles.replace(file, addresses, "rw-r--r--"); }
+}
+
+int write(Credentials credentials, String subject, CommandSpec spec) throws IOException {
             Path directory = out.toAbsolutePath().normalize();
             credentials.writeTo(directory);
             spec.commandLine()
@@ -126,10 +136,9 @@ final class IssueCommand implements Runnable {
                                     + Arrays.stream(Role.values())
                                             .map(Role::label)
                                             .collect(Collectors.joining(", "))));
-            return places.write(
-                    places.authority().issueOperator(name, granted),
-                    "operator " + name + " (" + granted.label() + ")",
-                    spec);
+            int code = places.write(places.authority().issueOperator(name, granted), "operator " + name + " (" + granted.label() + ")", spec);
+places.listCoordinators();
+return code;
         }
     }
 

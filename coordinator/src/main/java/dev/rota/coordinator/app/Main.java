@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
         name = "rota-coordinator",
         description = "Set up and run a coordinator, which plans and runs rolling upgrades.",
         subcommands = {
-            InitCommand.class,
+            InitCommand.class, JoinCommand.class,
             IssueCommand.class,
             CheckCommand.class,
             ServeCommand.class,
@@ -78,7 +78,7 @@ public final class Main implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "missing subcommand: init, issue, check, serve, backup, verify-backup, restore, recover, raise-term or notes");
+                "missing subcommand: init, join, issue, check, serve, backup, verify-backup, restore, recover, raise-term or notes");
     }
 
     /** Prints errors for users. Only {@code --verbose} shows the stack trace. */

@@ -25,12 +25,12 @@ final class PeerSettings {
      *
      * @throws IOException when the certificate's files cannot be used, or it is not this coordinator's
      */
-    static Optional<JournalPeers> peers(CoordinatorConfig config) throws IOException {
-        if (config.coordinators().isEmpty()) {
+    static Optional<JournalPeers> peers(CoordinatorConfig config, List<Member> members) throws IOException {
+        if (members.isEmpty()) {
             return Optional.empty();
         }
         SortedMap<String, InetSocketAddress> addresses = new TreeMap<>();
-        config.coordinators().forEach(m -> addresses.put(m.name(), socket(m.peer())));
+        members.forEach(m -> addresses.put(m.name(), socket(m.peer())));
         CoordinatorConfig.Tls tls = config.tls();
         Optional<Identity> owner = Credentials.owner(tls.certificate());
         if (!owner.equals(Optional.of(new Identity.Coordinator(config.name())))) {
@@ -50,30 +50,30 @@ final class PeerSettings {
     }
 
     /** Where agents and operators reach each coordinator, by name; empty when this coordinator is alone. */
-    static SortedMap<String, String> addresses(CoordinatorConfig config) {
+    static SortedMap<String, String> addresses(List<Member> members) {
         SortedMap<String, String> addresses = new TreeMap<>();
-        config.coordinators().forEach(m -> addresses.put(m.name(), m.address().toString()));
+        members.forEach(m -> addresses.put(m.name(), m.address().toString()));
         return addresses;
     }
 
     /** The summary of the coordinators that {@code check} prints for a valid configuration. */
-    static String summary(CoordinatorConfig config) {
-        return config.coordinators().isEmpty()
+    static String summary(List<Member> members) {
+        return members.isEmpty()
                 ? "coordinators: only this one"
                 : "coordinators: "
-                        + config.coordinators().stream().map(Member::name).collect(Collectors.joining(", "));
+                        + members.stream().map(Member::name).collect(Collectors.joining(", "));
     }
 
     /** Problems of the configuration that do not prevent serving. */
-    static List<String> warnings(CoordinatorConfig config) {
+    static List<String> warnings(List<Member> members) {
         List<String> warnings = new ArrayList<>();
-        int count = config.coordinators().size();
+        int count = members.size();
         if (count > 0 && count % 2 == 0) {
             warnings.add(count + " coordinators need a majority of " + (count / 2 + 1) + ", so only "
                     + (count - count / 2 - 1) + " may be lost, as with " + (count - 1)
                     + "; use an even number only while adding or replacing one");
         }
-        for (Member member : config.coordinators()) {
+        for (Member member : members) {
             for (Listen address : List.of(member.address(), member.peer())) {
                 if (socket(address).isUnresolved()) {
                     warnings.add("the address " + address + " of coordinator " + member.name()

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.app;
+import dev.rota.wire.peer.v1.Description;
 
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.ProgramVersion;
 import dev.rota.coordinator.config.CoordinatorConfig;
@@ -33,9 +36,7 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
 
     static PeerWiring start(
             CoordinatorConfig config,
-            Coordinator coordinator,
-            ArtifactStore artifacts,
-            Executor transfers,
+            Coordinator coordinator, PeerAddresses addresses, ArtifactStore artifacts, Executor transfers,
             Clock clock,
             ResourceStack resources)
             throws IOException {
@@ -49,9 +50,13 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
                 .connect(ProgramVersion.text(), name -> clients.describe(name).thenApply(d -> d.version()));
         PeerMonitor configurations = new PeerMonitor(coordinator.members(), clients, coordinator.clocks());
         ScheduledExecutorService thread = thread(resources);
-        repeat(thread, care::reconcile, LOOK_SECONDS);
-        repeat(thread, configurations::poll, COMPARE_SECONDS);
-        repeat(thread, configurations::pollFeatureLevels, LOOK_SECONDS);
+        addresses.update();
+// Copying artifacts can occupy the other thread for minutes.
+ScheduledExecutorService membership = thread(resources);
+repeat(membership, addresses::update, LOOK_SECONDS);
+repeat(thread, care::reconcile, LOOK_SECONDS);
+        repeat(membership, configurations::poll, COMPARE_SECONDS);
+        repeat(membership, configurations::pollFeatureLevels, LOOK_SECONDS);
         repeat(
                 thread,
                 new BacklogReplicator(coordinator.notifications(), coordinator.members(), coordinator.clock(), clients)
@@ -60,16 +65,22 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
         PeerService service = new PeerService(
                 (from, wanted) -> hold(care, clients, artifacts, from, wanted),
                 transfers,
-                ProgramVersion.text(),
-                coordinator.members()::ownInventory,
-                () -> coordinator.members().reloadProblems().getOrDefault(config.name(), ""),
-                () -> coordinator.members().consoles().getOrDefault(config.name(), ""),
-                clock,
-                coordinator.notifications()::shared);
+                () -> describe(coordinator.members(), addresses), clock, coordinator.notifications()::shared);
         return new PeerWiring(catalogue, care, service, clients);
     }
 
-    private static void hold(
+    private static Description describe(CoordinatorMembers members, PeerAddresses addresses) {
+    Description.Builder description = Description.newBuilder().setVersion(ProgramVersion.text()).setInventorySha256(members.ownInventory())
+        .setReloadProblem(members.reloadProblems().getOrDefault(members.own(), "")).setConsoleUrl(members.consoles().getOrDefault(members.own(), ""))
+        .setPeer(addresses.ownPeer()).putAllSharedSettings(members.settings());
+    // Without a leader, a new member knows only the names that it was given.
+    if (!members.leaderName().isEmpty() && members.featureLevel() >= FeatureLevel.COORDINATOR_TOKENS) {
+        members.voters().forEach(voter -> description.putVoters(voter.name(), voter.connected()));
+    }
+    return description.build();
+}
+
+private static void hold(
             ArtifactReconciler care,
             PeerClients clients,
             ArtifactStore artifacts,

@@ -62,7 +62,10 @@ public final class FeatureLevel {
     /** The first level that stores a restore without a backup, in which nodes join the others. */
     public static final int REJOIN = 10;
 
-    /** The highest level that this version supports. */
+    /** The first level that stores join tokens for coordinators. */
+public static final int COORDINATOR_TOKENS = 10;
+
+/** The highest level that this version supports. */
     public static final int SUPPORTED = COMMANDS;
 
     private FeatureLevel() {}

@@ -30,8 +30,7 @@ final class ConfigReader {
     private static final Duration DEFAULT_HEARTBEAT = Duration.ofSeconds(5);
     private static final Duration DEFAULT_OBSERVE = Duration.ofSeconds(30);
     private static final Duration DEFAULT_SKEW = Duration.ofSeconds(5);
-    private static final Pattern HOST_AND_PORT =
-            Pattern.compile("(?:\\[(?<v6>[0-9a-fA-F:.]+)]|(?<host>[^\\[\\]:\\s]+)):(?<port>\\d{1,5})");
+    
 
     private final Path file;
 
@@ -104,8 +103,7 @@ final class ConfigReader {
                 notifications,
                 review,
                 web,
-                metrics,
-                releases);
+                metrics, releases, file, SharedSettings.digests(map, this::path));
     }
 
     static String name(YamlNode node) {
@@ -124,18 +122,12 @@ final class ConfigReader {
         return node.oneOf("normal", "fast").equals("fast") ? FailureDetection.FAST : FailureDetection.NORMAL;
     }
 
-    static Listen listen(YamlNode node) {
-        String text = node.word();
-        Matcher m = HOST_AND_PORT.matcher(text);
-        if (!m.matches() || Integer.parseInt(m.group("port")) > 65_535) {
-            if (!text.isEmpty()) {
-                node.problem("expected host:port, [address]:port for IPv6, found '" + text + "'");
-            }
-            return new Listen("", 0);
-        }
-        String v6 = m.group("v6");
-        return new Listen(v6 == null ? m.group("host") : v6, Integer.parseInt(m.group("port")));
-    }
+static Listen listen(YamlNode node) {
+    String text = node.word();
+    Optional<Listen> listen = Listen.parse(text);
+    if (listen.isEmpty() && !text.isEmpty()) { node.problem("expected host:port, [address]:port for IPv6, found '" + text + "'"); }
+    return listen.orElse(new Listen("", 0));
+}
 
     private Tls tls(YamlMap map, Path data) {
         Path own = data.resolve("tls");

@@ -1,4 +1,6 @@
 package dev.rota.coordinator.config;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
 
 import dev.rota.contract.Recipes;
 import dev.rota.contract.yaml.ConfigException;
@@ -37,6 +39,8 @@ import java.util.Optional;
  * @param review when clusters require a review of release notes unless they say otherwise
  * @param web the console; empty if it is not served
  * @param metrics where metrics and health are served; empty if they are not
+ * @param file the file that this was read from
+ * @param shared the digests of the {@link SharedSettings}
  */
 public record CoordinatorConfig(
         String name,
@@ -56,7 +60,7 @@ public record CoordinatorConfig(
         ReviewRule review,
         Optional<Web> web,
         Optional<Listen> metrics,
-        ReleaseSettings releases) {
+        ReleaseSettings releases, Path file, Map<String, String> shared) {
     public CoordinatorConfig {
         coordinators = List.copyOf(coordinators);
         checks = Map.copyOf(checks);
@@ -66,7 +70,17 @@ public record CoordinatorConfig(
 
     /** A host name or address of this host, and a port; port 0 selects a free one. */
     public record Listen(String host, int port) {
-        /** Resolves the host. */
+        private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[(?<v6>[0-9a-fA-F:.]+)]|(?<host>[^\\[\\]:\\s]+)):(?<port>\\d{1,5})");
+
+/** Reads {@code host:port}, or {@code [address]:port}. */
+public static Optional<Listen> parse(String text) {
+    Matcher m = HOST_AND_PORT.matcher(text);
+    if (!m.matches() || Integer.parseInt(m.group("port")) > 65_535) { return Optional.empty(); }
+    String v6 = m.group("v6");
+    return Optional.of(new Listen(v6 == null ? m.group("host") : v6, Integer.parseInt(m.group("port"))));
+}
+
+/** Resolves the host. */
         public InetSocketAddress address() throws UnknownHostException {
             return new InetSocketAddress(InetAddress.getAllByName(host)[0], port);
         }

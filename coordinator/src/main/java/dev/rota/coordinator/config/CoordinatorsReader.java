@@ -10,8 +10,7 @@ import java.util.Map;
 
 /** Reads the list of coordinators. Names and addresses must be unique. */
 final class CoordinatorsReader {
-    /** Includes two spare places for replacing lost members. The limit is low because every entry waits for a majority. */
-    private static final int MAX_MEMBERS = 7;
+    private static final int MAX_MEMBERS = MemberDirectory.MAX_MEMBERS;
 
     private final Map<String, String> placeOfName = new HashMap<>();
     private final Map<Listen, String> placeOfAddress = new HashMap<>();
@@ -28,7 +27,7 @@ final class CoordinatorsReader {
         return members;
     }
 
-    private Member member(YamlNode node) {
+    Member member(YamlNode node) {
         YamlMap map = node.map();
         map.allowOnly("name", "address", "peer");
         YamlNode nameNode = map.require("name");

@@ -128,7 +128,7 @@ final class RaftStack implements AutoCloseable {
         bundler.useSingleSenderThread(false);
         transport.setBundler(bundler);
         TCPPING discovery = new TCPPING();
-        discovery.setInitialHosts(peers.addresses().values());
+        discovery.setInitialHosts(resolved(peers));
         discovery.setPortRange(0);
         JournalPeers.Detection d = peers.detection();
         FRAG4 fragments = new FRAG4();
@@ -149,7 +149,17 @@ final class RaftStack implements AutoCloseable {
                 fragments);
     }
 
-    /** Replays the records known to be committed on this thread, then joins the cluster. The role is determined later. */
+    /** Changes the addresses at which this member searches for the others. */
+void discover(JournalPeers peers) {
+    TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
+    discovery.setInitialHosts(resolved(peers));
+}
+
+private static List<InetSocketAddress> resolved(JournalPeers peers) {
+    return peers.addresses().values().stream().filter(address -> !address.isUnresolved()).toList();
+}
+
+/** Replays the records known to be committed on this thread, then joins the cluster. The role is determined later. */
     void connect() throws Exception {
         channel.connect(cluster);
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.port;
 
+import java.util.Map;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import java.io.IOException;
 import java.time.Instant;
@@ -33,6 +34,8 @@ public interface ArtifactPeers {
      * @param reloadProblem why its last reload is not fully in force; empty if it is
      * @param version the version of the running program
      * @param consoleUrl the origin of its web console; empty if it serves none
+     * @param peer its address for the journal; empty from an older release
+     * @param sharedSettings the digests of the settings that must be the same on all coordinators, by key
      */
     record Description(
             String inventorySha256,
@@ -40,7 +43,7 @@ public interface ArtifactPeers {
             int featureLevel,
             String reloadProblem,
             String version,
-            String consoleUrl) {}
+            String consoleUrl, String peer, Map<String, String> sharedSettings) {}
 
     /** Requests a coordinator's description. Fails with an {@link IOException}. */
     CompletableFuture<Description> describe(String coordinator);

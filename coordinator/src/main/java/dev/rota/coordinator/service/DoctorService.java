@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service;
 
+import dev.rota.coordinator.runtime.doctor.FailoverDoctor;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
@@ -54,6 +55,7 @@ public final class DoctorService {
     private final ServiceDoctor service;
     private final CalendarDoctor calendar;
     private final RunDoctor runs;
+private final FailoverDoctor failover;
     private final CertificateExpiry certificates;
     private final DriftAcceptance acceptance;
     private final ManualRepairs manualRepairs;
@@ -71,8 +73,7 @@ public final class DoctorService {
             Doctor doctor,
             ServiceDoctor service,
             CalendarDoctor calendar,
-            RunDoctor runs,
-            CertificateExpiry certificates,
+            RunDoctor runs, FailoverDoctor failover, CertificateExpiry certificates,
             DriftAcceptance acceptance,
             ManualRepairs manualRepairs,
             CoordinatorViews members,
@@ -89,6 +90,7 @@ public final class DoctorService {
         this.service = service;
         this.calendar = calendar;
         this.runs = runs;
+this.failover = failover;
         this.certificates = certificates;
         this.acceptance = acceptance;
         this.manualRepairs = manualRepairs;
@@ -141,6 +143,7 @@ public final class DoctorService {
         clusters(cluster).forEach(c -> {
             doctor.cluster(c).forEach(f -> b.addProblems(problem(f)));
             calendar.cluster(c).forEach(f -> b.addProblems(problem(f)));
+failover.agents(c).ifPresent(f -> b.addProblems(problem(f)));
         });
         runs.findings(cluster).forEach(f -> b.addProblems(problem(f)));
         certificates.findings().stream()
@@ -153,7 +156,8 @@ public final class DoctorService {
             doctor.selfUpgrade().ifPresent(f -> b.addProblems(problem(f)));
             doctor.gone().forEach(f -> b.addProblems(problem(f)));
             members.all().forEach(c -> outOfStep(c).ifPresent(b::addProblems));
-            b.addAllProblems(notifications.problems());
+            failover.voters().ifPresent(f -> b.addProblems(problem(f)));
+b.addAllProblems(notifications.problems());
         }
         return b.build();
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service;
 
+import dev.rota.coordinator.runtime.doctor.FailoverDoctor;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -159,8 +160,7 @@ public final class OperatorWiring {
                         c.newDoctor(),
                         c.newServiceDoctor(),
                         c.newCalendarDoctor(),
-                        new RunDoctor(state, c.standingScripts(), c.advanceChecks()),
-                        new CertificateExpiry(state, c.members(), c.announcements(), clock),
+                        new RunDoctor(state, c.standingScripts(), c.advanceChecks()), new FailoverDoctor(c.members(), c.agents()), new CertificateExpiry(state, c.members(), c.announcements(), clock),
                         c.newAcceptance(),
                         c.newManualRepairs(),
                         coordinators,

@@ -63,11 +63,11 @@ public final class RequestGate {
         }
     }
 
-    /** Serves a caller who has the role; any refusal fails the future. */
+    /** Serves a caller who has the role, on the leader; any refusal fails the future. */
     public <T> CompletableFuture<T> call(Identity caller, Role role, Handler<CompletableFuture<T>> handler) {
-        try {
-            return handler.serve(authorize(caller, role));
-        } catch (Refusal e) {
+        try { String by = authorize(caller, role);
+requireLeader();
+return handler.serve(by); } catch (Refusal e) {
             return CompletableFuture.failedFuture(e);
         }
     }
@@ -83,17 +83,7 @@ public final class RequestGate {
     }
 
     /** A read that any member answers while there is no leader to redirect to. {@code view} learns whether a majority confirmed it. */
-    public <T> CompletableFuture<T> readEvenIfStale(Identity caller, Function<Boolean, T> view) {
-        return call(
-                caller,
-                Role.VIEWER,
-                by -> respond(
-                        reads.fresh()
-                                .thenApply(done -> true)
-                                .exceptionallyCompose(failure -> Futures.cause(failure) instanceof Refusal r
-                                                && r.leader().isEmpty()
-                                        ? CompletableFuture.completedFuture(false)
-                                        : CompletableFuture.failedFuture(failure)),
-                        view));
-    }
+public <T> CompletableFuture<T> readEvenIfStale(Identity caller, Function<Boolean, T> view) {
+try { authorize(caller, Role.VIEWER); } catch (Refusal e) { return CompletableFuture.failedFuture(e); }
+return respond(reads.fresh().thenApply(done -> true).exceptionallyCompose(failure -> Futures.cause(failure) instanceof Refusal r && r.leader().isEmpty() ? CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(failure)), view); }
 }

@@ -1,4 +1,6 @@
 package dev.rota.coordinator.app;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 
 import static org.awaitility.Awaitility.await;
 
@@ -115,7 +117,24 @@ final class Installation implements AutoCloseable {
         }
     }
 
-    Set<String> running() {
+    /** Runs {@code rota-coordinator join} with a token, and returns its exit code and output. */
+Map.Entry<Integer, String> join(String name, String through, String token, String fingerprint) throws IOException { ports.put(name, FreePorts.next());
+    StringWriter output = new StringWriter();
+    String[] arguments = {"join", "--coordinator", address(through), "--token", token, "--ca-fingerprint", fingerprint, "--listen", address(name), "--address", "127.0.0.1",
+        "--config", file(name).toString(), "--data", file(name).resolveSibling("data").toString()};
+    return Map.entry(Main.run(arguments, new PrintWriter(output, true), new PrintWriter(output, true)), output.toString());
+}
+
+/** The configuration of a coordinator that joins, in a directory of its own. */
+Path file(String name) { return directory.resolve("host-" + ports.get(name) + "/coordinator.yaml"); }
+
+String address(String name) { return "127.0.0.1:" + ports.get(name); }
+
+void start(String name, Path file) throws IOException, JournalException { running.put(name, CoordinatorApp.start(CoordinatorConfig.load(file), cause -> {})); }
+
+void reload(String name, Path file) { Objects.requireNonNull(running.get(name)).reload(file); }
+
+Set<String> running() {
         return running.keySet();
     }
 
@@ -154,7 +173,7 @@ final class Installation implements AutoCloseable {
     }
 
     ManagedChannel channel(String coordinator, String identity) {
-        return channels.computeIfAbsent(coordinator + " " + identity, key -> {
+        return channels.computeIfAbsent(address(coordinator) + " " + identity, key -> {
             SslContextBuilder tls = GrpcSslContexts.forClient()
                     .trustManager(directory.resolve("admin/ca.pem").toFile());
             if (!identity.equals(ANONYMOUS)) {

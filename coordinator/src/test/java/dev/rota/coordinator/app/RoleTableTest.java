@@ -1,5 +1,10 @@
 package dev.rota.coordinator.app;
+import java.io.IOException;
+import static org.awaitility.Awaitility.await;
+import dev.rota.wire.operator.v1.OperatorGrpc;
+import io.grpc.StatusException;
 
+import dev.rota.coordinator.grpc.transport.LeaderRedirect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -49,6 +54,7 @@ final class RoleTableTest {
             AccessControl/RevokeIdentity     - - x - - -  audited
             AgentLink/Connect                - - - x - -
             AgentLink/FetchArtifact          - - - x x -
+            AgentLink/Identify               - - - x - -
             Audit/ListAuditEvents            x x x - - -
             AuthoritySharing/GetAuthorityKey - - - - x -
             Enrollment/Enroll                x x x x x x  audited
@@ -157,7 +163,29 @@ final class RoleTableTest {
         }
     }
 
-    /** A service that is not wired, or that fails on an empty request, matches no row. */
+    /** A follower has no agents and an older state, so any other answer from it would mislead. */
+@Test
+void aFollowerRedirectsEveryCallThatNeedsTheLeader() throws IOException, ReflectiveOperationException {
+    try (Installation site = new Installation(directory, "c1", "c2", "c3")) {
+        String leader = site.leader();
+        String follower = leader.equals("c1") ? "c2" : "c1";
+        await().atMost(Installation.PATIENCE).until(() -> redirects(site.channel(follower, "admin"), OperatorGrpc.getListReleasesMethod()));
+
+        List<String> answered = methods().stream()
+            .filter(method -> CALLERS.stream().noneMatch(caller -> redirects(site.channel(follower, caller.getKey()), method)))
+            .map(RoleTableTest::name).toList();
+
+        assertThat(answered).containsExactly("AgentLink/FetchArtifact", "AgentLink/Identify", "AuthoritySharing/GetAuthorityKey", "Enrollment/GetAuthority",
+            "Peer/Describe", "Peer/Hold", "Peer/ShareNotices", "PeerRecords/FetchStepLogs");
+    }
+}
+
+private static boolean redirects(ManagedChannel channel, MethodDescriptor<?, ?> method) {
+    StatusException end = outcome(channel, method);
+    return end.getStatus().getCode() == Status.Code.UNAVAILABLE && end.getTrailers().containsKey(LeaderRedirect.LEADER);
+}
+
+/** A service that is not wired, or that fails on an empty request, matches no row. */
     private static String admitted(Status.Code code) {
         return switch (code) {
             case OK, INVALID_ARGUMENT, NOT_FOUND, FAILED_PRECONDITION -> " x";
@@ -189,20 +217,21 @@ final class RoleTableTest {
         return full.substring(full.lastIndexOf('.') + 1);
     }
 
-    private static <Q, A> Status.Code call(ManagedChannel channel, MethodDescriptor<Q, A> method) {
-        CompletableFuture<Status> end = new CompletableFuture<>();
+    private static Status.Code call(ManagedChannel channel, MethodDescriptor<?, ?> method) { return outcome(channel, method).getStatus().getCode(); }
+
+private static <Q, A> StatusException outcome(ManagedChannel channel, MethodDescriptor<Q, A> method) { CompletableFuture<StatusException> end = new CompletableFuture<>();
         ClientCall<Q, A> call = channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(Installation.PATIENCE));
         call.start(
                 new ClientCall.Listener<>() {
                     @Override
                     public void onClose(Status status, Metadata trailers) {
-                        end.complete(status);
+                        end.complete(status.asException(trailers));
                     }
                 },
                 new Metadata());
         call.request(Integer.MAX_VALUE);
         call.sendMessage(method.parseRequest(InputStream.nullInputStream()));
         call.halfClose();
-        return end.join().getCode();
+        return end.join();
     }
 }

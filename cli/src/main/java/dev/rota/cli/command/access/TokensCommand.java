@@ -1,5 +1,6 @@
 package dev.rota.cli.command.access;
 
+import dev.rota.cli.command.base.CoordinatorNameOption;
 import dev.rota.cli.client.Address;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandGroup;
@@ -24,21 +25,21 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tokens",
         header = "Create, list and delete join tokens.",
-        description = "A token lets one node or operator obtain a certificate. Requires the admin role.")
+        description = "A token lets one node, operator or coordinator obtain a certificate. Requires the admin role.")
 public final class TokensCommand extends CommandGroup {
     private static final int TOKEN_BYTES = 20;
     private static final SecureRandom RANDOM = new SecureRandom();
 
     @Command(
             name = "create",
-            header = "Print the command that joins a node or an operator.",
-            description = "Create a short-lived, single-use token, and print the command to run on the new host.",
+            header = "Print the command that joins a node, an operator or a coordinator.",
+            description = "Create a short-lived, single-use token, and print the command to run on the new host. With --coordinator NAME," + " the host becomes a further coordinator, or replaces the lost one of that name.",
             footer = {
                 "  rota tokens create",
                 "  rota tokens create --cluster chat --node n4 --zone b",
-                "  rota tokens create --operator ops --role operator"
+                "  rota tokens create --operator ops --role operator", "  rota tokens create --coordinator c2"
             })
-    public static final class Create extends RemoteCommand {
+    public static final class Create extends RemoteCommand implements CoordinatorNameOption {
         @Option(
                 names = "--node",
                 paramLabel = "NAME",
@@ -70,13 +71,17 @@ public final class TokensCommand extends CommandGroup {
                 description = "How long the token is valid, at most 7 days (default: ${DEFAULT-VALUE}).")
         Duration lifetime = Duration.ofMinutes(15);
 
+private String coordinator = "";
+
+@Override
+public void coordinatorName(String name) { coordinator = name; }
+
         @Override
         protected ExitCode run(OperatorClient client) {
             byte[] random = new byte[TOKEN_BYTES];
             RANDOM.nextBytes(random);
             String token = "rota_" + HexFormat.of().formatHex(random);
-            CreatedToken created = client.call(
-                    AccessControlGrpc.getCreateTokenMethod(),
+            CreatedToken created = client.createToken(
                     CreateTokenRequest.newBuilder()
                             .setRequestId(context().requestId())
                             .setTokenSha256(Digest.sha256(token))
@@ -85,7 +90,7 @@ public final class TokensCommand extends CommandGroup {
                             .setCluster(cluster)
                             .setZone(zone)
                             .setOperator(operator)
-                            .setRole(role)
+                            .setRole(role).setCoordinator(coordinator)
                             .build());
             java.util.List<String> coordinators = created.getCoordinatorsCount() > 0
                     ? created.getCoordinatorsList()

@@ -26,7 +26,7 @@ public final class CoordinatorsCommand extends CommandGroup {
 
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    private static final String FILES = "hint: also update the other coordinators' configuration files: ";
+    
 
     @Command(
             name = "list",
@@ -46,7 +46,7 @@ public final class CoordinatorsCommand extends CommandGroup {
             name = "add",
             header = "Add a coordinator.",
             description =
-                    "Add a voting coordinator. It must already be running, with a certificate from the same CA and a"
+                    "Add a voting coordinator that was set up manually; one from 'rota tokens create --coordinator NAME' needs no such command." + " It must already be running, with a certificate from the same CA and a"
                             + " configuration that lists all coordinators, including itself. Add one at a time. Requires the"
                             + " admin role.",
             footer = "  rota coordinators add rota-4")
@@ -55,7 +55,7 @@ public final class CoordinatorsCommand extends CommandGroup {
         protected ExitCode run(OperatorClient client) {
             ExitCode done = context()
                     .show(client.call(OperatorGrpc.getAddCoordinatorMethod(), request()), CoordinatorsView::text);
-            context().console().note(FILES + "add " + name + " to 'coordinators' in each");
+            context().console().note("hint: if the other coordinators' files list 'coordinators', add " + name + " there");
             return done;
         }
     }
@@ -72,7 +72,7 @@ public final class CoordinatorsCommand extends CommandGroup {
         protected ExitCode run(OperatorClient client) {
             ExitCode done = context()
                     .show(client.call(OperatorGrpc.getRemoveCoordinatorMethod(), request()), CoordinatorsView::text);
-            context().console().note(FILES + "stop " + name + " permanently and remove it from 'coordinators' in each");
+            context().console().note("hint: stop " + name + " permanently; if the other coordinators' files list 'coordinators', remove it there");
             return done;
         }
     }

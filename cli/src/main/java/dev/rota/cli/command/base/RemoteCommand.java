@@ -15,7 +15,8 @@ public abstract class RemoteCommand extends Subcommand {
     public final Integer call() throws IOException, InterruptedException {
         validate();
         try (OperatorClient client = context().connect()) {
-            ExitCode result = run(client);
+            ExitCode result;
+try { result = run(client); } finally { client.announcedCoordinators().ifPresent(announced -> RememberedCoordinators.learn(context().identity(), announced)); }
             if (result != ExitCode.INTERRUPTED) {
                 IdentityRenewal.renewIfDue(context(), client);
             }

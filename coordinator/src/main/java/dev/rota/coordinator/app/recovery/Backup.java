@@ -1,5 +1,9 @@
 package dev.rota.coordinator.app.recovery;
 
+import java.util.ArrayList;
+import dev.rota.coordinator.config.CoordinatorConfig;
+import dev.rota.coordinator.config.MemberDirectory;
+import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.contract.Digest;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -127,7 +131,18 @@ record Backup(Path file, BackupManifest manifest, JournalState state, String con
                 .toList();
     }
 
-    boolean hasAuthority() {
+    /** The coordinators whose addresses the backed-up one had learned. */
+List<CoordinatorConfig.Member> learnedMembers() throws IOException {
+    List<CoordinatorConfig.Member> members = new ArrayList<>();
+    forEach(file, (entry, content) -> {
+        if (entry.getName().equals(BackupLayout.MEMBERS)) {
+            members.addAll(MemberDirectory.read(YamlDocument.parse(new String(content.readAllBytes(), StandardCharsets.UTF_8), file + ":" + entry.getName())));
+        }
+    });
+    return members;
+}
+
+boolean hasAuthority() {
         return files.containsKey(BackupLayout.AUTHORITY);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app.recovery;
 
+import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.app.common.DataLayout;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -16,7 +17,8 @@ final class BackupLayout {
     static final String STATE = "state";
     static final String CONFIG = "coordinator.yaml";
     static final String AUTHORITY = "data/ca/ca-key.pem";
-    static final int TRAILER_BYTES = 512;
+    static final String MEMBERS = "data/" + MemberDirectory.FILE;
+static final int TRAILER_BYTES = 512;
     static final String TRAILER_PREFIX = "rota-backup sha256 ";
 
     private static final String DATA = "data/";

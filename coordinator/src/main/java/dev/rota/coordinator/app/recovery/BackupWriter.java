@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app.recovery;
 
+import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.codec.JournalState;
 import java.io.BufferedOutputStream;
@@ -52,7 +53,7 @@ final class BackupWriter {
         add(new TarArchiveEntry(BackupLayout.STATE), PRIVATE, state.snapshot());
         addFile(BackupLayout.CONFIG, config.file());
         added.add(config.file());
-        for (Path directory : List.of(DataLayout.authority(config.data()), DataLayout.tls(config.data()))) {
+        for (Path directory : List.of(DataLayout.authority(config.data()), DataLayout.tls(config.data()), config.data().resolve(MemberDirectory.FILE))) {
             if (!Files.notExists(directory)) {
                 addTree(directory, false);
             }

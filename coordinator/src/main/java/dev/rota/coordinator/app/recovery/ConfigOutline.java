@@ -1,5 +1,7 @@
 package dev.rota.coordinator.app.recovery;
 
+import dev.rota.coordinator.config.CoordinatorConfig;
+import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.input.YamlFiles;
@@ -20,7 +22,7 @@ import java.util.TreeMap;
  */
 record ConfigOutline(Path file, String name, Path data, SortedMap<String, String> peers, List<Reference> references) {
     /** A named path; {@code relative} if it moves with the configuration file. */
-    record Reference(Path path, boolean relative) {}
+    record Reference(String written, Path path, boolean relative) {}
 
     static ConfigOutline load(Path file) {
         return of(file, YamlFiles.read(file));
@@ -33,7 +35,8 @@ record ConfigOutline(Path file, String name, Path data, SortedMap<String, String
         String name = map.require("name").word();
         Path data = YamlFiles.path(base, map.require("data"));
         SortedMap<String, String> peers = new TreeMap<>();
-        for (YamlNode node : map.get("coordinators").map(YamlNode::list).orElse(List.of())) {
+        MemberDirectory.stored(data).forEach(member -> peers.put(member.name(), member.peer().toString()));
+for (YamlNode node : map.get("coordinators").map(YamlNode::list).orElse(List.of())) {
             YamlMap member = node.map();
             peers.put(member.require("name").word(), member.require("peer").word());
         }
@@ -48,7 +51,14 @@ record ConfigOutline(Path file, String name, Path data, SortedMap<String, String
         return new ConfigOutline(file, name, data, peers, List.copyOf(references));
     }
 
-    /** The directory against which relative paths are resolved. */
+    /** This outline with the coordinators that a backup had learned. */
+ConfigOutline with(List<CoordinatorConfig.Member> learned) {
+    SortedMap<String, String> all = new TreeMap<>(peers);
+    learned.stream().filter(member -> !member.name().equals(name)).forEach(member -> all.putIfAbsent(member.name(), member.peer().toString()));
+    return new ConfigOutline(file, name, data, all, references);
+}
+
+/** The directory against which relative paths are resolved. */
     Path directory() {
         return file.resolveSibling("");
     }
@@ -72,6 +82,6 @@ record ConfigOutline(Path file, String name, Path data, SortedMap<String, String
 
     private static Reference reference(Path base, YamlNode node) {
         Path path = YamlFiles.path(base, node);
-        return new Reference(path, !node.word().startsWith("/") && path.startsWith(base));
+        return new Reference(node.word(), path, !node.word().startsWith("/") && path.startsWith(base));
     }
 }

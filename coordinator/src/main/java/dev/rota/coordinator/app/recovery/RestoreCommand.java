@@ -53,7 +53,8 @@ public final class RestoreCommand implements Callable<Integer> {
         ConfigOutline config = Files.notExists(configFile)
                 ? ConfigOutline.of(configFile, YamlDocument.parse(backup.config(), from + ":" + BackupLayout.CONFIG))
                 : ConfigOutline.load(configFile);
-        Restoration restoration = Restoration.prepare(backup, config);
+        config = config.with(backup.learnedMembers());
+Restoration restoration = Restoration.prepare(backup, config);
         peers.requireStopped(config);
         Instant now = Instant.now();
         JournalState state = RecoveryHold.apply(

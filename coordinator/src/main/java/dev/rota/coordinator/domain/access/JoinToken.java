@@ -7,7 +7,7 @@ import java.time.Instant;
  *
  * @param sha256 of the token, which is never stored
  * @param principal the principal it admits; if the name is empty, a node chooses its own
- * @param role the role granted to an operator, or a node's role in its recipe
+ * @param role the role granted to an operator, a node's role in its recipe, or a coordinator's in the journal
  * @param cluster the cluster that a node joins; empty for the cluster of the node's product
  * @param usedWithKey SHA-256 of the public key that was certified; empty while the token is unused
  */
@@ -42,4 +42,6 @@ public record JoinToken(
     public JoinToken usedBy(Principal holder, String keySha256) {
         return new JoinToken(sha256, holder, role, cluster, zone, by, expiresAt, keySha256);
     }
+
+public JoinToken withRole(String next) { return new JoinToken(sha256, principal, next, cluster, zone, by, expiresAt, usedWithKey); }
 }

@@ -1,4 +1,6 @@
 package dev.rota.coordinator.grpc.agent;
+import dev.rota.wire.agent.v1.CoordinatorName;
+import dev.rota.wire.agent.v1.IdentifyRequest;
 
 import dev.rota.coordinator.grpc.transport.ArtifactSender;
 import dev.rota.coordinator.grpc.transport.Callers;
@@ -59,6 +61,7 @@ public final class AgentLinkService extends AgentLinkGrpc.AgentLinkImplBase impl
         long everyMs = settings.heartbeat().toMillis();
         ScheduledFuture<?> unused =
                 watcher.scheduleWithFixedDelay(this::endSilentStreams, everyMs, everyMs, TimeUnit.MILLISECONDS);
+unused = watcher.scheduleWithFixedDelay(() -> streams.forEach(AgentStream::announceCoordinators), 1, 1, TimeUnit.SECONDS);
     }
 
     private static ScheduledExecutorService watcher() {
@@ -93,7 +96,16 @@ public final class AgentLinkService extends AgentLinkGrpc.AgentLinkImplBase impl
     }
 
     @Override
-    public void fetchArtifact(FetchArtifactRequest request, StreamObserver<ArtifactChunk> out) {
+public void identify(IdentifyRequest request, StreamObserver<CoordinatorName> out) {
+    try {
+        var unused = Callers.requireAgent();
+        out.onNext(CoordinatorName.newBuilder().setName(leadership.own()).build());
+        out.onCompleted();
+    } catch (StatusRuntimeException refused) { out.onError(refused); }
+}
+
+@Override
+public void fetchArtifact(FetchArtifactRequest request, StreamObserver<ArtifactChunk> out) {
         boolean agent = false;
         try {
             agent = Callers.requireAgentOrCoordinator();

@@ -53,7 +53,8 @@ final class AgentMessageLimits {
                 bounds.text("test_account.account", message.getTestAccount().getAccount(), NAME);
                 bounds.text("test_account.error", message.getTestAccount().getError(), SENTENCE);
             }
-            case HEARTBEAT -> bounds.time("heartbeat.at", message.getHeartbeat().getAt());
+            case HEARTBEAT -> { bounds.time("heartbeat.at", message.getHeartbeat().getAt());
+bounds.text("heartbeat.other_coordinators_unreachable", message.getHeartbeat().getOtherCoordinatorsUnreachable(), SENTENCE); }
             case REHEARSAL_PROGRESS, REHEARSAL_RESULT -> {
                 // The receiver truncates them: a refused result would be sent again on every reconnect.
             }

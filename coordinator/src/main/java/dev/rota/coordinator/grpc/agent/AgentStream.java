@@ -1,5 +1,7 @@
 package dev.rota.coordinator.grpc.agent;
 
+import dev.rota.wire.agent.v1.CoordinatorAddresses;
+import java.util.List;
 import dev.rota.coordinator.grpc.transport.LeaderRedirect;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.coordinator.port.Leadership;
@@ -34,7 +36,8 @@ final class AgentStream implements StreamObserver<AgentMessage> {
     private volatile long lastHeardNanos = System.nanoTime();
     private volatile boolean ended;
     private volatile String instance = "";
-    private boolean greeted;
+    private volatile List<String> announced = List.of();
+private boolean greeted;
     private int backlog;
 
     AgentStream(
@@ -133,7 +136,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
     private Welcome welcome() {
         return Welcome.newBuilder()
                 .setTerm(events.term())
-                .setAcceptsUnchangedLists(true)
+                .setAcceptsUnchangedLists(true).setCoordinators(coordinators())
                 .setCoordinatorVersion(settings.version())
                 .setHeartbeatMs((int) settings.heartbeat().toMillis())
                 .setObserveMs((int) settings.observe().toMillis())
@@ -141,7 +144,21 @@ final class AgentStream implements StreamObserver<AgentMessage> {
                 .build();
     }
 
-    private void deliver(AgentMessage message) {
+    private CoordinatorAddresses coordinators() {
+    announced = leadership.addresses();
+    return CoordinatorAddresses.newBuilder().addAllAddresses(announced).setLeader(leadership.own()).build();
+}
+
+/** Sends the coordinators' addresses if they have changed since the welcome. */
+void announceCoordinators() {
+    if (!announced.equals(leadership.addresses())) {
+        synchronized (slot) {
+            if (equals(slot.current())) { send(CoordinatorMessage.newBuilder().setCoordinators(coordinators()).build()); }
+        }
+    }
+}
+
+private void deliver(AgentMessage message) {
         synchronized (slot) {
             if (!equals(slot.current())) {
                 return;

@@ -88,7 +88,7 @@ public final class PeerClients implements ArtifactPeers, NotificationPeers, Auto
                         d.getFeatureLevel(),
                         d.getReloadProblem(),
                         d.getVersion(),
-                        d.getConsoleUrl()));
+                        d.getConsoleUrl(), d.getPeer(), d.getSharedSettingsMap()));
     }
 
     @Override

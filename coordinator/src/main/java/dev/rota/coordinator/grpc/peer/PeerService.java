@@ -30,10 +30,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
 
     private final Holder holder;
     private final Executor executor;
-    private final Description description;
-    private final Supplier<String> inventorySha256;
-    private final Supplier<String> reloadProblem;
-    private final Supplier<String> consoleUrl;
+    private final Supplier<Description> description;
     private final Clock clock;
     private final Consumer<NotificationBacklog> notices;
 
@@ -51,29 +48,21 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
      * Creates the service.
      *
      * @param executor runs the fetches
-     * @param inventorySha256 supplies the digest of the clusters in the local configuration
+     * @param description supplies all but the time and the feature level
      * @param notices receives the leader's notification backlog
      */
     public PeerService(
             Holder holder,
             Executor executor,
-            String version,
-            Supplier<String> inventorySha256,
-            Supplier<String> reloadProblem,
-            Supplier<String> consoleUrl,
+            Supplier<Description> description,
             Clock clock,
             Consumer<NotificationBacklog> notices) {
         this.notices = notices;
         this.holder = holder;
         this.executor = executor;
-        this.inventorySha256 = inventorySha256;
-        this.reloadProblem = reloadProblem;
-        this.consoleUrl = consoleUrl;
+        
         this.clock = clock;
-        this.description = Description.newBuilder()
-                .setVersion(version)
-                .setFeatureLevel(FeatureLevel.SUPPORTED)
-                .build();
+        this.description = description;
     }
 
     @Override
@@ -114,10 +103,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     public void describe(DescribeRequest q, StreamObserver<Description> to) {
         try {
             Callers.requireCoordinator();
-            to.onNext(description.toBuilder()
-                    .setInventorySha256(inventorySha256.get())
-                    .setReloadProblem(reloadProblem.get())
-                    .setConsoleUrl(consoleUrl.get())
+            to.onNext(description.get().toBuilder().setFeatureLevel(FeatureLevel.SUPPORTED)
                     .setAt(TimeCodec.timestamp(clock.now()))
                     .build());
             to.onCompleted();

@@ -20,6 +20,7 @@ import org.immutables.value.Value;
  * @param history what the agent had run when it last connected; empty if it has not connected to this process
  * @param historyAt when it reported that; empty once it has run another step
  * @param progress the latest progress message, while it reports a transfer or a wait
+ * @param othersUnreachable why the agent reaches no second coordinator; empty if it does, or does not say
  */
 @Value.Builder
 public record LiveNode(
@@ -34,7 +35,7 @@ public record LiveNode(
         List<String> staleModules,
         Optional<StepHistory> history,
         Optional<Instant> historyAt,
-        Optional<StepProgress> progress)
+        Optional<StepProgress> progress, String othersUnreachable)
         implements WithLiveNode {
     public LiveNode {
         recipeRevisions = List.copyOf(recipeRevisions);
@@ -53,10 +54,7 @@ public record LiveNode(
                 List.of(),
                 Optional.empty(),
                 List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
-    }
+                Optional.empty(), Optional.empty(), Optional.empty(), ""); }
 
     public LiveNode connected(String version, String newRecipe, String digest, List<String> revisions, Instant now) {
         return new LiveNode(
@@ -70,9 +68,9 @@ public record LiveNode(
                 observation,
                 staleModules,
                 history,
-                Optional.of(now),
-                Optional.empty());
-    }
+                Optional.of(now), Optional.empty(), ""); }
+
+LiveNode reaches(String failures) { return withOthersUnreachable(failures); }
 
     LiveNode reported(StepHistory steps) {
         return withHistory(Optional.of(steps));

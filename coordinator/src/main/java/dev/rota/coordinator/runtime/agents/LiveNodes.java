@@ -98,8 +98,9 @@ public final class LiveNodes {
         clocks.gone(node);
     }
 
-    /** Samples the agent's clock from a heartbeat. Older agents send no time. */
+    /** Records whether the agent reaches other coordinators, and samples its clock. Older agents send no time. */
     public void heartbeat(String node, Heartbeat h) {
+if (!of(node).othersUnreachable().equals(h.getOtherCoordinatorsUnreachable())) { nodes.computeIfPresent(node, (k, old) -> old.reaches(h.getOtherCoordinatorsUnreachable())); }
         if (h.hasAt()) {
             clockOf(node).sample(TimeCodec.instant(h.getAt()), clock.now());
             clocks.agent(

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.runtime.loop;
 
+import java.util.Objects;
+import java.util.stream.Stream;
+import dev.rota.coordinator.port.ArtifactPeers;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -22,11 +25,14 @@ public final class CoordinatorMembers implements Leadership {
     private final Supplier<CoordinatorState> state;
     private final IntSupplier featureLevel;
     private final Map<String, Integer> supportedLevels = new ConcurrentHashMap<>();
-    private final CoordinatorAddresses addresses;
+    private final Map<String, ArtifactPeers.Description> descriptions = new ConcurrentHashMap<>();
     private final Map<String, String> inventories = new ConcurrentHashMap<>();
     private final Map<String, String> reloadProblems = new ConcurrentHashMap<>();
 
     private final Map<String, String> consoles = new ConcurrentHashMap<>();
+private volatile CoordinatorAddresses addresses;
+private volatile List<String> announced = List.of();
+private volatile Map<String, String> ownSettings = Map.of();
 
     public CoordinatorMembers(
             Journal journal,
@@ -55,12 +61,49 @@ public final class CoordinatorMembers implements Leadership {
         return name.isEmpty() ? "" : address(name);
     }
 
-    /** This coordinator's name. */
-    public String own() {
+    @Override
+public String own() {
         return addresses.own();
     }
 
-    /** Whether the configuration knows no other coordinator. */
+    @Override
+public List<String> addresses() { return announced; }
+
+/** Replaces the locally known addresses, and updates {@link #addresses}. */
+public void refresh(SortedMap<String, String> known) {
+    addresses = new CoordinatorAddresses(own(), known);
+    List<String> current = all().stream().map(member -> address(member.name())).filter(address -> !address.isEmpty()).toList();
+    announced = current.size() > 1 ? current : List.of();
+}
+
+/** Whether the journal has an address for this name. */
+public boolean isDeclared(String name) { return state.get().coordinators().containsKey(name); }
+
+/** The coordinator of this name, if it is a voter or a connected learner. */
+public Optional<Journal.Member> find(String name) { return all().stream().filter(member -> member.name().equals(name)).findFirst(); }
+
+/** The members that vote. */
+public List<Journal.Member> voters() { return all().stream().filter(member -> member.role() != Journal.Role.LEARNER).toList(); }
+
+/** Records what another coordinator says of itself. */
+public void described(String name, ArtifactPeers.Description description) { descriptions.put(name, description); }
+
+/** What another coordinator has said of itself since it was last unreachable. */
+public Optional<ArtifactPeers.Description> description(String name) { return Optional.ofNullable(descriptions.get(name)); }
+
+/** Records the digests of this coordinator's shared settings, by key. */
+public void settings(Map<String, String> digests) { ownSettings = Map.copyOf(digests); }
+
+public Map<String, String> settings() { return ownSettings; }
+
+/** The keys whose settings on another coordinator differ from this one's. An older release reports none. */
+public List<String> differingSettings(String name) {
+    Map<String, String> own = ownSettings;
+    Map<String, String> theirs = description(name).filter(d -> !d.peer().isEmpty()).map(ArtifactPeers.Description::sharedSettings).orElse(own);
+    return Stream.concat(own.keySet().stream(), theirs.keySet().stream()).distinct().filter(key -> !Objects.equals(own.get(key), theirs.get(key))).sorted().toList();
+}
+
+/** Whether the configuration knows no other coordinator. */
     public boolean alone() {
         return addresses.configured().size() <= 1;
     }
@@ -153,6 +196,7 @@ public final class CoordinatorMembers implements Leadership {
     /** Forgets the level of an unreachable coordinator, which may return as another version. */
     public void unreachable(String name) {
         supportedLevels.remove(name);
+descriptions.remove(name);
     }
 
     /** The highest level that every member, learners included, supports; 0 while one is not connected. */

@@ -44,13 +44,12 @@ public final class MemberChanges {
             if (incompatible.isPresent()) {
                 throw incompatible.get();
             }
-            Optional<Member> member = find(name);
+            Optional<Member> member = members.find(name);
             if (member.isEmpty() || !member.get().connected()) {
                 throw new Refusal(
                         member.isEmpty() ? Kind.NOT_FOUND : Kind.REFUSED,
                         RefusalCode.NOT_CONNECTED,
-                        "coordinator '" + name + "' is not connected; start it with a configuration that lists all"
-                                + " coordinators, then add it; connected: " + names(connected()));
+                        "coordinator '" + name + "' is not connected; join it with 'rota tokens create --coordinator " + name + "', or list all coordinators in every configuration and restart them; connected: " + names(connected()));
             }
             return () -> bounded(journal.addMember(name));
         });
@@ -60,8 +59,8 @@ public final class MemberChanges {
     public CompletableFuture<Boolean> remove(String requestId, String name) {
         return proposer.prepare(
                 () -> Optional.ofNullable(state.get().requests().get(requestId)).map(subject -> true), () -> {
-                    if (find(name).isEmpty()) {
-                        throw new Refusal(
+                    // A coordinator that has used its token and never started has only an address.
+if (members.find(name).isEmpty() && !members.isDeclared(name)) { throw new Refusal(
                                 Kind.NOT_FOUND,
                                 RefusalCode.NO_COORDINATOR,
                                 "there is no coordinator '" + name + "'; known coordinators: "
@@ -80,7 +79,7 @@ public final class MemberChanges {
     /** Steps down as the leader of that term. Completes with false if the term had already ended. */
     public CompletableFuture<Boolean> stepDown(long term) {
         return proposer.prepare(() -> journal.term() == term ? Optional.empty() : Optional.of(false), () -> {
-            List<Member> others = voters().stream()
+            List<Member> others = members.voters().stream()
                     .filter(m -> m.connected() && !m.name().equals(members.own()))
                     .toList();
             if (others.isEmpty()) {
@@ -95,7 +94,7 @@ public final class MemberChanges {
 
     private void dispensable(String name) throws Refusal {
         List<Member> left =
-                voters().stream().filter(m -> !m.name().equals(name)).toList();
+                members.voters().stream().filter(m -> !m.name().equals(name)).toList();
         if (left.isEmpty()) {
             throw new Refusal(
                     Kind.REFUSED,
@@ -146,17 +145,13 @@ public final class MemberChanges {
                         + " s and may still take effect; check with 'rota coordinators list'");
     }
 
-    private Optional<Member> find(String name) {
-        return journal.members().stream().filter(m -> m.name().equals(name)).findFirst();
-    }
+
 
     private List<Member> connected() {
         return journal.members().stream().filter(Member::connected).toList();
     }
 
-    private List<Member> voters() {
-        return journal.members().stream().filter(m -> m.role() != Role.LEARNER).toList();
-    }
+
 
     private static String names(List<Member> members) {
         return members.stream().map(Member::name).collect(Collectors.joining(", "));

@@ -41,7 +41,7 @@ public final class PeerMonitor {
                         .anyMatch(m -> m.connected()
                                 && (members.supportedLevel(m.name()).orElse(0) < members.featureLevel()
                                         || !members.clustersAgree(m.name()).orElse(true)
-                                        || members.reloadProblems().containsKey(m.name())))) {
+                                        || !members.differingSettings(m.name()).isEmpty() || members.reloadProblems().containsKey(m.name())))) {
             poll();
         }
     }
@@ -61,7 +61,8 @@ public final class PeerMonitor {
                         members.inventory(other.name(), described.inventorySha256());
                         members.reloadProblem(other.name(), described.reloadProblem());
                         members.console(other.name(), described.consoleUrl());
-                        members.supports(other.name(), described.featureLevel());
+                        members.described(other.name(), described);
+members.supports(other.name(), described.featureLevel());
                         tell(other.name());
                     } else {
                         members.unreachable(other.name());

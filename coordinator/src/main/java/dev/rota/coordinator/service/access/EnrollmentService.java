@@ -1,5 +1,8 @@
 package dev.rota.coordinator.service.access;
+import dev.rota.wire.enrollment.v1.JoiningCoordinator;
 
+import dev.rota.coordinator.runtime.access.CoordinatorPromotion;
+import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.contract.Digest;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.access.JoinToken;
@@ -36,14 +39,15 @@ public final class EnrollmentService {
     private final AccessRecords records;
     private final Issuer issuer;
     private final NodeAdmission nodes;
-    private final Clock clock;
+    private final CoordinatorAdmission coordinators;
+private final Clock clock;
 
     /** Adds a node to the inventory within the running transaction, and returns its cluster. */
     public interface NodeAdmission {
         String admit(Inventory.Node node, String recipe, String cluster, String by) throws Refusal;
     }
 
-    public EnrollmentService(RequestGate gate, AccessRecords records, Issuer issuer, NodeAdmission nodes, Clock clock) {
+    public EnrollmentService(RequestGate gate, AccessRecords records, Issuer issuer, NodeAdmission nodes, CoordinatorAdmission coordinators, Clock clock) { this.coordinators = coordinators;
         this.gate = gate;
         this.records = records;
         this.issuer = issuer;
@@ -61,10 +65,11 @@ public final class EnrollmentService {
 
     /** Uses a token. A refusal leaves it valid. */
     public CompletableFuture<IssuedCertificate> enroll(EnrollRequest q) {
-        try {
-            PublicKey key = publicKey(q.getPublicKey().toByteArray());
+        try { gate.requireLeader();
+PublicKey key = publicKey(q.getPublicKey().toByteArray());
             String sha256 = Digest.sha256(q.getToken());
-            return gate.respond(records.transaction(() -> redeem(sha256, key, q)), issuer::sign);
+            if (q.hasCoordinator()) { return enrollCoordinator(sha256, key, q); }
+return gate.respond(records.transaction(() -> redeem(sha256, key, q)), issuer::sign);
         } catch (Refusal e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -99,19 +104,10 @@ public final class EnrollmentService {
 
     private Issuer.Grant redeem(String sha256, PublicKey key, EnrollRequest q) throws Refusal {
         String keySha256 = Digest.sha256(key.getEncoded());
-        JoinToken token = usable(sha256, keySha256);
-        boolean forNode = token.principal().kind() == Principal.Kind.AGENT;
-        if (forNode != q.hasNode()) {
-            throw Requests.usage(
-                    forNode
-                            ? "this token is for a node; use it with 'rota-agent join'"
-                            : "this token is for an operator; use it with 'rota join'");
-        }
-        issuer.requireAuthority();
-        Identity identity;
-        String cluster = "";
-        if (forNode) {
-            String node = nodeName(token, q.getNode());
+        JoinToken token = usable(sha256, keySha256, q);
+Identity identity;
+String cluster = "";
+if (q.hasNode()) { String node = nodeName(token, q.getNode());
             requireName(q.getNode().getRecipe());
             identity = new Identity.Agent(node);
             cluster = nodes.admit(
@@ -133,7 +129,23 @@ public final class EnrollmentService {
         return grant;
     }
 
-    private JoinToken usable(String sha256, String keySha256) throws Refusal {
+    /** The token is checked before anything is prepared, and is used last. */
+private CompletableFuture<IssuedCertificate> enrollCoordinator(String sha256, PublicKey key, EnrollRequest q) {
+    String keySha256 = Digest.sha256(key.getEncoded());
+    JoiningCoordinator joining = q.getCoordinator();
+    return records.transaction(() -> usable(sha256, keySha256, q).principal().name()).thenCompose(name ->
+        gate.respond(CompletableFuture.completedFuture(name), ready -> Futures.unchecked(() -> coordinators.prepare(name, joining)))
+            .thenCompose(setup -> gate.respond(
+                coordinators.vacate(name).thenCompose(vacated -> records.transaction(() -> {
+                    JoinToken token = usable(sha256, keySha256, q);
+                    records.put("", records.get().with(token.usedBy(token.principal(), keySha256).withRole(CoordinatorPromotion.PENDING)));
+                    records.declare(name, joining.getAddress());
+                    return name;
+                })),
+                admitted -> issuer.signCoordinator(name, joining.getHostsList(), key).setSetup(setup).build())));
+}
+
+private JoinToken usable(String sha256, String keySha256, EnrollRequest q) throws Refusal {
         JoinToken token = records.get().tokens().get(JoinToken.id(sha256));
         if (token == null || !token.sha256().equals(sha256)) {
             throw badToken("the token is unknown: it is mistyped, was deleted or expired long ago");
@@ -143,10 +155,17 @@ public final class EnrollmentService {
         }
         if (token.expired(clock.now())) {
             throw badToken(
-                    "token " + token.id() + " expired at " + token.expiresAt().truncatedTo(ChronoUnit.SECONDS));
-        }
-        return token;
-    }
+                    "token " + token.id() + " expired at " + token.expiresAt().truncatedTo(ChronoUnit.SECONDS)); }
+Principal.Kind kind = token.principal().kind();
+if (q.hasNode() != (kind == Principal.Kind.AGENT) || q.hasCoordinator() != (kind == Principal.Kind.COORDINATOR)) {
+    throw Requests.usage(switch (kind) {
+        case AGENT -> "this token is for a node; use it with 'rota-agent join'";
+        case OPERATOR -> "this token is for an operator; use it with 'rota join'";
+        case COORDINATOR -> "this token is for a coordinator; use it with 'rota-coordinator join'";
+    });
+}
+issuer.requireAuthority();
+return token; }
 
     /** A token without a name must not let its holder impersonate another node. */
     private String nodeName(JoinToken token, JoiningNode node) throws Refusal {

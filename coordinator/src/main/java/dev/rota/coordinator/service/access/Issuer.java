@@ -74,7 +74,11 @@ public final class Issuer {
                 .build();
     }
 
-    List<X509Certificate> trusted() {
+    IssuedCertificate.Builder signCoordinator(String name, List<String> hosts, PublicKey key) {
+    return IssuedCertificate.newBuilder().setCertificate(store.authority().orElseThrow().certifyCoordinator(name, hosts, key)).setName(name);
+}
+
+List<X509Certificate> trusted() {
         return store.trusted();
     }
 

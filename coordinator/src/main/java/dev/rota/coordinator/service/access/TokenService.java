@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.access;
 
+import dev.rota.coordinator.runtime.access.CoordinatorPromotion;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -34,14 +35,18 @@ public final class TokenService {
     /** An expired token is kept this long, so that the refusal can state the reason. */
     private static final Duration RETENTION = Duration.ofDays(1);
 
-    private static final int MAX_TOKENS = 5_000;
+    /** Its holder receives the key of the certificate authority. */
+private static final Duration COORDINATOR_LIFETIME = Duration.ofHours(1);
+
+private static final int MAX_TOKENS = 5_000;
 
     private final RequestGate gate;
     private final AccessRecords records;
     private final Issuer issuer;
-    private final Clock clock;
+    private final CoordinatorAdmission coordinators;
+private final Clock clock;
 
-    public TokenService(RequestGate gate, AccessRecords records, Issuer issuer, Clock clock) {
+    public TokenService(RequestGate gate, AccessRecords records, Issuer issuer, CoordinatorAdmission coordinators, Clock clock) { this.coordinators = coordinators;
         this.gate = gate;
         this.records = records;
         this.issuer = issuer;
@@ -56,7 +61,7 @@ public final class TokenService {
                     token -> CreatedToken.newBuilder()
                             .setToken(view(token))
                             .setCaFingerprint(RotaCertificates.fingerprint(issuer.trusted()))
-                            .addAllCoordinators(issuer.coordinators())
+                            .addAllCoordinators(issuer.coordinators()).setReplaces(coordinators.replaces(q.getCoordinator()))
                             .build());
         });
     }
@@ -86,7 +91,8 @@ public final class TokenService {
         if (earlier != null || records.isRepeated(requestId)) {
             throw Requests.usage("this token or request id was used before; choose a new one");
         }
-        Access access = records.get().withoutTokens(t -> t.expired(clock.now().minus(RETENTION)));
+        if (token.principal().kind() == Principal.Kind.COORDINATOR) { coordinators.requireVacant(token.principal().name()); }
+Access access = records.get().withoutTokens(t -> t.expired(clock.now().minus(RETENTION)));
         if (access.tokens().size() >= MAX_TOKENS) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
@@ -119,15 +125,20 @@ public final class TokenService {
         if (lifetime.isZero() || lifetime.compareTo(MAX_LIFETIME) > 0) {
             throw Requests.usage("a token is valid for 1 second to " + MAX_LIFETIME.toDays() + " days");
         }
-        for (String name : List.of(q.getOperator(), q.getNode(), q.getCluster())) {
+        for (String name : List.of(q.getOperator(), q.getNode(), q.getCluster(), q.getCoordinator())) {
             if (!name.isEmpty()) {
                 EnrollmentService.requireName(name);
             }
         }
         Requests.text("a zone", q.getZone(), 63);
         Principal principal;
-        if (q.getOperator().isEmpty()
-                && (q.getRole().isEmpty()
+String role = q.getRole();
+if (!q.getCoordinator().isEmpty()) {
+    if (!(q.getOperator() + role + q.getNode() + q.getCluster() + q.getZone()).isEmpty()) { throw Requests.usage("a coordinator's token takes no --operator, --role, --node, --cluster or --zone"); }
+    if (lifetime.compareTo(COORDINATOR_LIFETIME) > 0) { throw Requests.usage("a coordinator's token is valid for at most 1 hour"); }
+    principal = new Principal(Principal.Kind.COORDINATOR, q.getCoordinator());
+    role = CoordinatorPromotion.PENDING;
+} else if (q.getOperator().isEmpty() && (q.getRole().isEmpty()
                         || (Recipe.isName(q.getRole()) && Role.of(q.getRole()).isEmpty()))) {
             principal = new Principal(Principal.Kind.AGENT, q.getNode());
         } else if (q.getOperator().isEmpty() || Role.of(q.getRole()).isEmpty()) {
@@ -139,9 +150,7 @@ public final class TokenService {
         }
         return new JoinToken(
                 q.getTokenSha256(),
-                principal,
-                q.getRole(),
-                q.getCluster(),
+                principal, role, q.getCluster(),
                 q.getZone(),
                 by,
                 clock.now().truncatedTo(ChronoUnit.MILLIS).plus(lifetime),

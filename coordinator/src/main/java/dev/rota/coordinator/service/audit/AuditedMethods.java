@@ -40,7 +40,7 @@ public final class AuditedMethods {
             Map.entry("rota.operator.v1.WebConsole", Set.of("GetHtmlReport")),
             Map.entry("rota.operator.v1.Rehearsals", Set.of("GetRehearsal")),
             Map.entry("rota.enrollment.v1.Enrollment", Set.of("GetAuthority")),
-            Map.entry("rota.agent.v1.AgentLink", Set.of("Connect", "FetchArtifact")),
+            Map.entry("rota.agent.v1.AgentLink", Set.of("Connect", "FetchArtifact", "Identify")),
             Map.entry("rota.peer.v1.Peer", Set.of("Describe", "Hold", "ShareNotices")),
             Map.entry("rota.peer.v1.AuthoritySharing", Set.of("GetAuthorityKey")),
             Map.entry("rota.peer.v1.PeerRecords", Set.of("FetchStepLogs", "ForwardAuditEvents")));

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.grpc.agent;
 
+import java.util.List;
 import dev.rota.coordinator.port.Leadership;
 
 /** Leads until the test says otherwise. */
@@ -14,7 +15,13 @@ public final class FakeLeadership implements Leadership {
     }
 
     @Override
-    public boolean leads() {
+public String own() { return "c1"; }
+
+@Override
+public List<String> addresses() { return List.of(); }
+
+@Override
+public boolean leads() {
         return leader.equals("c1");
     }
 
