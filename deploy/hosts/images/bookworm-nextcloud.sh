@@ -4,7 +4,7 @@
 . ./mirror.sh
 
 use_debian bookworm
-apt-get -y --no-install-recommends install apache2 nginx postgresql mariadb-server bubblewrap bzip2 curl python3-pymysql rsync ssl-cert \
+apt-get -y --no-install-recommends install apache2 nginx postgresql mariadb-server bubblewrap bzip2 curl python3-pymysql restic rsync ssl-cert \
     php-{cli,fpm,curl,gd,mbstring,mysql,pgsql,xml,zip}
 systemctl disable apache2 nginx postgresql mariadb php8.2-fpm
 apt-get clean

@@ -14,8 +14,7 @@ public enum OperationKind {
     PATCH,
     REPAIR,
     FINALIZE,
-    SELF_UPGRADE,
-    RECONFIGURE;
+    SELF_UPGRADE, RECONFIGURE, BACKUP;
 
     /** The name in scripts, scopes, replies and the journal. */
     public String label() {
@@ -29,7 +28,7 @@ public enum OperationKind {
     /** Whether windows and freezes can apply to it. */
     public boolean schedulable() {
         return switch (this) {
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, RECONFIGURE -> true;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, RELOAD, PATCH, RECONFIGURE, BACKUP -> true;
             case REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
@@ -37,7 +36,7 @@ public enum OperationKind {
     /** Whether it can be a step of a script. */
     public boolean scriptable() {
         return switch (this) {
-            case UPGRADE, RESTART, RELOAD, PATCH, RECONFIGURE -> true;
+            case UPGRADE, RESTART, RELOAD, PATCH, RECONFIGURE, BACKUP -> true;
             case ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
@@ -45,7 +44,7 @@ public enum OperationKind {
     /** Whether every node keeps its release and data, however the rollout ends. */
     public boolean keepsReleaseAndData() {
         return switch (this) {
-            case RESTART, RELOAD, PATCH, RECONFIGURE, REPAIR, FINALIZE -> true;
+            case RESTART, RELOAD, PATCH, RECONFIGURE, REPAIR, FINALIZE, BACKUP -> true;
             case UPGRADE, ROLLBACK, RESTORE, SELF_UPGRADE -> false;
         };
     }

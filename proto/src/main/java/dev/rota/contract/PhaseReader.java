@@ -50,8 +50,7 @@ final class PhaseReader {
             Phase.CONTRACT,
             Phase.BEFORE_TURN,
             Phase.WHILE_STOPPED,
-            Phase.AFTER_TURN,
-            Phase.RUN));
+            Phase.AFTER_TURN, Phase.RUN, Phase.PREPARE_COPY, Phase.COPY));
 
     /** The phases of a module reload, during which the product keeps running. */
     private static final Set<Phase> MODULES =
@@ -246,7 +245,7 @@ final class PhaseReader {
 
     private void unknown(YamlMap map, String key) {
         Set<Phase> known = modules ? MODULES : TURN;
-        if (Phase.of(key).filter(phase -> !phase.runsCommand()).isPresent()) {
+        if (Phase.of(key).filter(phase -> !phase.runsCommand() && !phase.copies()).isPresent()) {
             map.problems()
                     .add(
                             map.at(key),

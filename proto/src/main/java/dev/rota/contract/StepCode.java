@@ -59,7 +59,9 @@ public enum StepCode {
     /** An abort of the rollout ended a wait for a condition. */
     ABORTED,
     /** The product's edited configuration did not pass its validation. */
-    CONFIGURATION_INVALID;
+    CONFIGURATION_INVALID,
+/** A backup could not be copied to its repository, or fetched from there. */
+COPY_FAILED;
 
     /** The code with that name; empty for one that only a newer agent knows. */
     public static Optional<StepCode> of(String name) {
@@ -96,7 +98,7 @@ public enum StepCode {
                     STEP_CONFLICT,
                     INTERNAL,
                     ABORTED,
-                    CONFIGURATION_INVALID -> false;
+                    CONFIGURATION_INVALID, COPY_FAILED -> false;
         };
     }
 }

@@ -36,7 +36,7 @@ public final class RollbackStatement {
             case SELF_UPGRADE -> "not possible: " + plan.getRollbackObstacle();
             case RECONFIGURE ->
                 notes.stream().map(Undo::getSentence).findFirst().orElse("");
-            case RESTART -> "not needed: the release and the data do not change";
+            case RESTART, BACKUP -> "not needed: the release and the data do not change";
             case RELOAD ->
                 lossless
                         ? "possible by reloading the previous modules"

@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import dev.rota.agent.copy.CopyStore;
 import dev.rota.agent.action.account.AccountNames;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.exec.ProcessTable;
@@ -68,7 +69,7 @@ final class AgentProcess {
                 subjects,
                 terms,
                 settings.limits().jobs(),
-                new BackupStore(contexts.places(), settings.keepBackups()),
+                new BackupStore(contexts.places(), settings.keepBackups(), Optional.of(new CopyStore(settings.node(), contexts.observation(), settings.copies(), settings.tls().ca()))),
                 link);
     }
 

@@ -1,4 +1,5 @@
 package dev.rota.agent.app;
+import dev.rota.agent.copy.RestoreSetupCommand;
 
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.enrollment.EnrollmentException;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Spec;
             ObserveCommand.class,
             ConfigurationCommand.class,
             TryCommand.class,
-            RehearseCommand.class
+            RehearseCommand.class, RestoreSetupCommand.class
         },
         mixinStandardHelpOptions = true,
         versionProvider = RotaAgent.Version.class)

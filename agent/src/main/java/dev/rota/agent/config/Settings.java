@@ -38,7 +38,7 @@ public record Settings(
         BoundRecipe system,
         List<BoundRecipe> earlier,
         Limits limits,
-        int keepBackups,
+        int keepBackups, CopySettings copies,
         RehearsalSettings rehearsal,
         Map<String, CommandDefinition> commands,
         List<String> warnings) {

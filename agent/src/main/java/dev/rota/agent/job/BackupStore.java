@@ -1,5 +1,7 @@
 package dev.rota.agent.job;
+import dev.rota.wire.agent.v1.ListBackups;
 
+import dev.rota.agent.copy.CopyStore;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
@@ -70,20 +72,27 @@ public final class BackupStore {
     private final BackupVerifier verifier;
     private final ReplacedDataStore replaced;
     private final int keep;
+private final Optional<CopyStore> copies;
 
     /**
      * Opens the backups below the agent's data directory.
      *
      * @param keep the number of hops whose backups are kept, at least 1
      */
-    public BackupStore(DataLayout places, int keep) {
+    public BackupStore(DataLayout places, int keep) { this(places, keep, Optional.empty()); }
+
+/** The same, for an agent that can copy its backups to a repository. */
+public BackupStore(DataLayout places, int keep, Optional<CopyStore> copies) {
+this.copies = copies;
         this.places = places;
         this.verifier = new BackupVerifier(places.data());
         this.replaced = new ReplacedDataStore(places);
         this.keep = keep;
     }
 
-    ReplacedDataStore replaced() {
+    public Optional<CopyStore> copies() { return copies; }
+
+ReplacedDataStore replaced() {
         return replaced;
     }
 
@@ -92,6 +101,7 @@ public final class BackupStore {
         List<Mount.Builder> mounts = current.stream().map(Mount::toBuilder).toList();
         List<String> archives = new ArrayList<>();
         List<String> damaged = new ArrayList<>();
+try { CopyStore.known(places).forEach(sha256 -> archives.add("*/" + sha256)); } catch (IOException e) { LOG.warn("the list of copies cannot be read: {}", e.toString()); }
         try (DirectoryStream<Path> hops = Files.newDirectoryStream(places.backups(), Files::isDirectory)) {
             for (Path hop : hops) {
                 if (knownToBeDamaged(hop.resolve(node))) {
@@ -110,8 +120,7 @@ public final class BackupStore {
                                 .forEach(mount -> mount.addAllMissingFrom(digests)));
             }
         } catch (IOException | DirectoryIteratorException e) {
-            return BackupInventory.newBuilder()
-                    .addAllMounts(current)
+            return BackupInventory.newBuilder().addAllArchives(archives.stream().limit(MAX_INVENTORY).toList()).addAllMounts(current)
                     .setComplete(Files.notExists(places.backups()))
                     .build();
         }
@@ -181,14 +190,30 @@ public final class BackupStore {
      */
     SortedMap<String, String> verified(RunStep order, Progress progress)
             throws IOException, ActionFailure, InterruptedException {
-        String node = order.getId().getNode();
-        for (Map.Entry<String, String> later : order.getLaterBackupsMap().entrySet()) {
-            verified(places.backup(JobId.hop(later.getKey()), node), later.getValue(), progress);
+        for (Map.Entry<String, String> later : order.getLaterBackupsMap().entrySet()) { verifiedOrFetched(order, later.getKey(), later.getValue(), progress); }
+return order.getBackupSha256().isEmpty() ? new TreeMap<>() : verifiedOrFetched(order, order.getBackupHop(), order.getBackupSha256(), progress); }
+
+private SortedMap<String, String> verifiedOrFetched(RunStep order, String hop, String sha256, Progress progress) throws IOException, ActionFailure, InterruptedException {
+    Path directory = places.backup(JobId.hop(hop), order.getId().getNode());
+    try {
+        return verified(directory, sha256, progress);
+    } catch (ActionFailure local) {
+        if (!DAMAGE.contains(local.code()) || !order.hasCopy() || copies.isEmpty()) { throw local; }
+        Backup original;
+        try {
+            original = copies.get().fetch(order.getCopy().getRepository(), sha256, directory, progress).orElseThrow(() -> local);
+        } catch (IOException e) {
+            if (Thread.currentThread().isInterrupted()) { throw e; }
+            throw new ActionFailure(StepCode.COPY_FAILED, "backup " + hop + " is not intact on the node, and its copy cannot be fetched: " + e.getMessage());
         }
-        return order.getBackupSha256().isEmpty()
-                ? new TreeMap<>()
-                : verified(places.backup(JobId.hop(order.getBackupHop()), node), order.getBackupSha256(), progress);
+        SortedMap<String, String> facts = verifier.verify(directory, sha256, progress);
+        synchronized (this) {
+            DurableFiles.write(recordOf(directory), original.toBuilder().setHop(hop).setRollout(hop.substring(0, Math.max(0, hop.lastIndexOf('.'))))
+                .setPath(facts.getOrDefault("backup.path", "")).setSizeBytes(number(facts, BackupResult.BYTES)).build().toByteArray());
+        }
+        return facts;
     }
+}
 
     private SortedMap<String, String> verified(Path directory, String sha256, Progress progress)
             throws IOException, ActionFailure, InterruptedException {
@@ -230,17 +255,18 @@ public final class BackupStore {
      * @return further facts, for a backup of data that a restore is about to replace
      */
     Map<String, String> done(RunStep order, Phase phase, Map<String, String> facts, Instant now) throws IOException {
-        if (phase == Phase.BACKUP
-                && !facts.getOrDefault(BackupResult.SHA256, "").isEmpty()) {
-            Backup made = record(order, facts, now);
-            return made.hasKeepUntil() ? ReplacedDataStore.facts(List.of(made), List.of()) : Map.of();
-        } else if (phase == Phase.CLEANUP) {
-            Set<String> needed = new TreeSet<>(order.getKeepBackupsList());
-            needed.add(order.getId().getRolloutId());
-            prune(needed, now);
-        }
-        return Map.of();
-    }
+        Map<String, String> replacedData = Map.of();
+if (phase == Phase.BACKUP && !facts.getOrDefault(BackupResult.SHA256, "").isEmpty()) {
+    Backup made = record(order, facts, now);
+    replacedData = made.hasKeepUntil() ? ReplacedDataStore.facts(List.of(made), List.of()) : Map.of();
+}
+if (order.getPruneBackups()) { FileTrees.delete(places.precopy()); }
+if (phase == Phase.CLEANUP || order.getPruneBackups()) {
+    Set<String> needed = new TreeSet<>(order.getKeepBackupsList());
+    needed.add(order.getId().getRolloutId());
+    prune(needed, now);
+}
+return replacedData; }
 
     private synchronized Backup record(RunStep order, Map<String, String> facts, Instant now) throws IOException {
         Backup made = Backup.newBuilder()
@@ -371,4 +397,11 @@ public final class BackupStore {
                     .build();
         }
     }
+
+/** The backups on the node, and its copies in the repository that the request names. */
+public BackupList list(ListBackups request) throws InterruptedException {
+    BackupList.Builder all = list(request.getRequestId()).toBuilder();
+    if (copies.isPresent()) { copies.get().list(request.getRepository(), all); }
+    return all.build();
+}
 }

@@ -225,7 +225,7 @@ this.failover = new FailoverProbe(coordinators, channels, System::nanoTime);
                 .setInstance(identity.instance());
         if (jobs != null) {
             hello.addAllRecipeRevisions(jobs.subjects().digests());
-            hello.addAllOpenSteps(jobs.open()).setHistory(jobs.history());
+            hello.addAllOpenSteps(jobs.open()).setHistory(jobs.history()).setCopiesBackups(jobs.backups().copies().isPresent());
             jobs.subjects()
                     .commands()
                     .forEach((name, command) -> hello.addCommandsBuilder()
@@ -319,12 +319,7 @@ case END_WAIT -> steps.endWait(message.getEndWait());
                         .of(identity.recipe(), message.getObserve().getRecipeDigest()));
                 looks.request(message.getObserve());
             }
-            case LIST_BACKUPS -> {
-                long requestId = message.getListBackups().getRequestId();
-                list(() -> AgentMessage.newBuilder()
-                        .setBackups(steps.backups().list(requestId))
-                        .build());
-            }
+            case LIST_BACKUPS -> list(() -> AgentMessage.newBuilder().setBackups(steps.backups().list(message.getListBackups())).build());
             case LIST_MODULES ->
                 list(() -> AgentMessage.newBuilder()
                         .setModules(steps.modules().list(message.getListModules()))

@@ -126,7 +126,8 @@ public final class OperatorClient implements AutoCloseable {
         if (request.hasReconfigure()) {
             OptionSupport.requireLevel("'rota reconfigure'", OptionSupport.RECONFIGURATION_LEVEL, coordinators());
         }
-        if (request.getFromBackups()) {
+        if (request.getBackup()) { OptionSupport.requireLevel("'rota backup'", OptionSupport.BACKUPS_LEVEL, coordinators()); }
+if (request.getFromBackups()) {
             OptionSupport.requireDataRecord("--from-backups", coordinators());
         }
         return OptionSupport.require(

@@ -1,5 +1,6 @@
 package dev.rota.cli.command;
 
+import dev.rota.cli.command.recovery.BackupCommand;
 import dev.rota.cli.command.access.ConsoleCommand;
 import dev.rota.cli.command.access.IdentitiesCommand;
 import dev.rota.cli.command.access.JoinCommand;
@@ -79,8 +80,7 @@ public final class Rota {
             "rehearse",
             "patch",
             "reload",
-            "restart",
-            "reconfigure",
+            "restart", "backup", "reconfigure",
             "apply",
             "rollouts",
             "windows",
@@ -193,6 +193,7 @@ public final class Rota {
             case "reload" -> new ReloadCommand();
             case "reconfigure" -> new ReconfigureCommand();
             case "restart" -> new RestartCommand();
+case "backup" -> new BackupCommand();
             case "apply" -> new ApplyCommand();
             case "rollouts" ->
                 group(

@@ -60,7 +60,7 @@ final class ConfigReloader {
                         next.inventory(),
                         next.recipes(),
                         new ExternalMonitoring(checks, next.checks(), next.commands(), next.review()),
-                        next.releases()))
+                        next.releases(), next.copies()))
                 .join();
         if (!objections.isEmpty()) {
             String reasons = String.join(". Also, ", objections);

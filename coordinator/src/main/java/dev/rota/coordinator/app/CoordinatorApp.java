@@ -121,7 +121,7 @@ RaftJournal journal = resources.add(
                 new ExternalMonitoring(outside, config.checks(), config.commands(), config.review())));
         coordinator.clocks().limit(config.clockSkew());
 coordinator.members().settings(config.shared());
-        coordinator.config().use(coordinator.config().settings().with(config.releases()));
+        coordinator.config().use(coordinator.config().settings().with(config.releases()).with(config.copies()));
         coordinator
                 .notifications()
                 .announceApprovals(new ApprovalPolicy(coordinator.stateReader(), coordinator.config())::required);
@@ -151,6 +151,7 @@ PeerWiring peers = PeerWiring.start(config, coordinator, addresses, artifacts, w
         resources.add(coordinator.handover().onLoss(agentLink::leadershipLost));
         PlanCreation operations = coordinator.newOperations(artifacts, peers::notes, watchers);
         coordinator.startScripts(operations);
+coordinator.onTick(coordinator.copies()::poll);
         OperatorApi api = OperatorWiring.create(
                 coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), ProgramVersion.text());
         coordinator.notifications().adviseWith(api.recovery()::remedy);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.metrics.CopyGauges;
 import dev.rota.coordinator.app.common.ProgramVersion;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.http.HttpListener;
@@ -59,7 +60,7 @@ final class MetricsWiring {
                 health,
                 events,
                 new ClusterGauges(c.stateReader(), c.config(), statusViews(c), c.clock()),
-                new CertificateGauges(
+                new CopyGauges(c.config(), c.copies()), new CertificateGauges(
                         ownCertificates,
                         new CertificateExpiry(c.stateReader(), c.members(), c.announcements(), c.clock())::inUse));
         return MetricsHandler.listen(address, exposition, health);

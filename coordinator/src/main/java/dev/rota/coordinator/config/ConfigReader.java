@@ -1,5 +1,6 @@
 package dev.rota.coordinator.config;
 
+import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.YamlMap;
@@ -57,9 +58,7 @@ final class ConfigReader {
                 "review",
                 "web",
                 "metrics",
-                "releases",
-                "policies",
-                "clusters");
+                "releases", "policies", "backups", "clusters");
         String name = name(map.require("name"));
         Path data = path(map.require("data"));
         Listen listen = listen(map.require("listen"));
@@ -85,7 +84,8 @@ final class ConfigReader {
         Optional<CoordinatorConfig.Web> web = map.get("web").map(node -> web(node.map(), tls));
         Optional<Listen> metrics = map.get("metrics").map(node -> metrics(node.map()));
         ReleaseSettings releases = new ReleasesReader(this::path, recipes).read(map);
-        root.problems().throwIfAny();
+        CopyPolicy.Table copies = CopiesReader.read(map);
+root.problems().throwIfAny();
         return new CoordinatorConfig(
                 name,
                 data,
@@ -103,7 +103,7 @@ final class ConfigReader {
                 notifications,
                 review,
                 web,
-                metrics, releases, file, SharedSettings.digests(map, this::path));
+                metrics, releases, copies, file, SharedSettings.digests(map, this::path));
     }
 
     static String name(YamlNode node) {

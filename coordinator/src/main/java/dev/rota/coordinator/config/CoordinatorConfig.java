@@ -1,5 +1,6 @@
 package dev.rota.coordinator.config;
-import java.util.regex.Pattern;
+
+import dev.rota.coordinator.domain.data.CopyPolicy;import java.util.regex.Pattern;
 import java.util.regex.Matcher;
 
 import dev.rota.contract.Recipes;
@@ -39,6 +40,7 @@ import java.util.Optional;
  * @param review when clusters require a review of release notes unless they say otherwise
  * @param web the console; empty if it is not served
  * @param metrics where metrics and health are served; empty if they are not
+ * @param copies where the clusters' backups are copied to
  * @param file the file that this was read from
  * @param shared the digests of the {@link SharedSettings}
  */
@@ -60,7 +62,7 @@ public record CoordinatorConfig(
         ReviewRule review,
         Optional<Web> web,
         Optional<Listen> metrics,
-        ReleaseSettings releases, Path file, Map<String, String> shared) {
+        ReleaseSettings releases, CopyPolicy.Table copies, Path file, Map<String, String> shared) {
     public CoordinatorConfig {
         coordinators = List.copyOf(coordinators);
         checks = Map.copyOf(checks);

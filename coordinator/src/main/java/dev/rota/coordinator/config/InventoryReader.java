@@ -79,8 +79,7 @@ final class InventoryReader {
                 "quorum",
                 "defaults",
                 "approval",
-                "rehearsal",
-                "review");
+                "rehearsal", "review", "backups");
         Optional<Recipe> product =
                 map.get("recipe").filter(YamlNode::isScalar).flatMap(n -> recipes.flatMap(all -> all.find(n.string())));
         List<Node> members =

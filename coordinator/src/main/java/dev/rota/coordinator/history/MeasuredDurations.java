@@ -49,7 +49,7 @@ public final class MeasuredDurations {
         /** The measurements that apply to an operation. */
         public static What of(OperationKind kind) {
             return switch (kind) {
-                case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR, FINALIZE, SELF_UPGRADE -> PRODUCT;
+                case UPGRADE, ROLLBACK, RESTORE, RESTART, BACKUP, REPAIR, FINALIZE, SELF_UPGRADE -> PRODUCT;
                 case RELOAD -> MODULES;
                 case RECONFIGURE -> CONFIGURATION;
                 case PATCH -> PACKAGES;

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 /** Estimates the work that a rollout has left, from its own finished steps, or else from the plan's estimates. */
 public final class RemainingTime {
     /** They run once, at the end, so no earlier turn has measured them. */
-    private static final Set<Phase> CLOSING = EnumSet.of(Phase.CLEANUP, Phase.FINALIZE, Phase.CONTRACT);
+    private static final Set<Phase> CLOSING = EnumSet.of(Phase.CLEANUP, Phase.FINALIZE, Phase.CONTRACT, Phase.COPY);
 
     private final RolloutState rollout;
     private final Instant now;

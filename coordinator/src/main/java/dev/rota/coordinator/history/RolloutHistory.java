@@ -1,5 +1,6 @@
 package dev.rota.coordinator.history;
 
+import dev.rota.internal.CopyFacts;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
@@ -112,7 +113,7 @@ public final class RolloutHistory {
             return done;
         }
         SortedMap<String, RollbackSource.Backup> backups = new TreeMap<>(done.backups());
-        backups.entrySet().removeIf(e -> replaced(all, e.getKey(), e.getValue()));
+        backups.entrySet().removeIf(e -> lost(all, done.id(), e.getKey(), e.getValue()));
         Set<Phase> phases = EnumSet.noneOf(Phase.class);
         phases.addAll(done.phases());
         if (state.plan().safeguards().finalizes()
@@ -159,13 +160,13 @@ public final class RolloutHistory {
                                         .isEmpty());
     }
 
-    private static boolean replaced(CoordinatorState all, String node, RollbackSource.Backup backup) {
-        return all.registry()
-                .inventory()
-                .replacedAt(node)
-                .filter(backup.at()::isBefore)
-                .isPresent();
-    }
+    /** Whether a backup is gone with the node's machine, and no rollout has copied it. */
+private static boolean lost(CoordinatorState all, String hop, String node, RollbackSource.Backup backup) {
+return all.registry().inventory().replacedAt(node).filter(backup.at()::isBefore).isPresent() && !copied(all, hop, backup); }
+
+/** Whether a rollout has copied this backup to a repository. */
+public static boolean copied(CoordinatorState all, String hop, RollbackSource.Backup backup) {
+return all.inOrder().stream().flatMap(r -> r.history().stream()).anyMatch(step -> backup.sha256().equals(step.facts().get(CopyFacts.copied(hop)))); }
 
     private static Set<String> bypassed(RolloutState state) {
         return Stream.concat(
@@ -353,7 +354,7 @@ public final class RolloutHistory {
             for (RolloutSummary.Done done : new RolloutHistory(r).hops(MissedHazards.NONE)) {
                 RollbackSource.Backup backup = done.backups().get(node);
                 if (backup != null
-                        && !replaced(all, node, backup)
+                        && !lost(all, done.id(), node, backup)
                         && !(halfChanged && done.hop().firstBatch() == 0)) {
                     saved.add(
                             0,
@@ -499,7 +500,7 @@ public final class RolloutHistory {
                                 .flatMap(r -> r.rollbackObstacle(state.plan().mode()))
                                 .map(why -> "not possible: " + why)
                                 .orElse("possible for a node that fails, if it has a last good copy");
-            case RESTART, REPAIR -> "not needed: the rollout installs nothing";
+            case RESTART, BACKUP, REPAIR -> "not needed: the rollout installs nothing";
             case FINALIZE -> "not possible: finalization cannot be undone";
             case SELF_UPGRADE -> "not possible: " + Operation.SelfUpgrade.ONE_WAY;
         };

@@ -19,14 +19,15 @@ public final class Exposition {
     private final Health health;
     private final EventMetrics events;
     private final ClusterGauges clusters;
-    private final CertificateGauges certificates;
+    private final CopyGauges copies;
+private final CertificateGauges certificates;
 
     public Exposition(
             String version,
             Health health,
             EventMetrics events,
-            ClusterGauges clusters,
-            CertificateGauges certificates) {
+            ClusterGauges clusters, CopyGauges copies, CertificateGauges certificates) {
+this.copies = copies;
         this.health = health;
         this.events = events;
         this.clusters = clusters;
@@ -45,6 +46,7 @@ public final class Exposition {
         // A follower has no agents and may lag, so its view of the clusters would raise false alerts.
         if (leads) {
             clusters.addTo(gauges);
+copies.addTo(gauges);
         }
         MetricSnapshots.Builder all = MetricSnapshots.builder().metricSnapshot(build.collect());
         gauges.snapshots().forEach(all::metricSnapshot);

@@ -34,7 +34,9 @@ public sealed interface OperationRequest {
 
         R restart(Restart request) throws X;
 
-        R reconfigure(Reconfigure request) throws X;
+        R backup(Backup request) throws X;
+
+R reconfigure(Reconfigure request) throws X;
 
         R reload(Reload request) throws X;
 
@@ -111,7 +113,16 @@ public sealed interface OperationRequest {
         }
     }
 
-    /** Restart the nodes. */
+    /** Back up the nodes. */
+record Backup() implements OperationRequest {
+@Override
+public OperationKind kind() { return OperationKind.BACKUP; }
+
+@Override
+public <R, X extends Exception> R accept(Visitor<R, X> visitor) throws X { return visitor.backup(this); }
+}
+
+/** Restart the nodes. */
     record Restart() implements OperationRequest {
         @Override
         public OperationKind kind() {

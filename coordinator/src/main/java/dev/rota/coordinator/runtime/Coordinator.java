@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime;
+import dev.rota.coordinator.runtime.planning.CopiedBackups;
 
+import dev.rota.coordinator.runtime.agents.CopyMonitor;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -149,6 +151,7 @@ public final class Coordinator implements AutoCloseable {
     private final ClockSkewMonitor clocks;
     private final StepLogs logs;
     private final AgentQueries agentQueries;
+private final CopyMonitor copies;
     private final ModuleMonitor moduleWatch;
     private final SilentAgentMonitor silentAgents;
     private final WaitMonitor waits;
@@ -306,6 +309,8 @@ public final class Coordinator implements AutoCloseable {
                         .or(() -> config.recipes().find(plan.product())),
                 rota::observeGate,
                 new ScriptedSteps(rechecks, proposer, changes, clock));
+dispatcher.copyTo(config::copies);
+this.copies = new CopyMonitor(state, config, agents, agentQueries, clock);
         this.commands = new CommandExecutor(config, agents, links, checks, logs, replica, watchers, clock);
         StepResultReceiver results =
                 new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
@@ -436,9 +441,7 @@ public final class Coordinator implements AutoCloseable {
                 revisions,
                 proposer,
                 observer,
-                system -> new PlannerFactory(
-                        agentQueries,
-                        system,
+                system -> new PlannerFactory(agentQueries, new CopiedBackups(config, copies), system,
                         store::find,
                         new NeighbourSurveys(state, config, revisions, observer, preconditions, clock)),
                 new ImageSurveys(agentQueries, store),
@@ -691,9 +694,9 @@ public final class Coordinator implements AutoCloseable {
     }
 
     /** Queries agents for backups and modules. */
-    public AgentQueries agentQueries() {
-        return agentQueries;
-    }
+    public AgentQueries agentQueries() { return agentQueries; }
+
+public CopyMonitor copies() { return copies; }
 
     /** Detects module drift. */
     public ModuleMonitor moduleWatch() {

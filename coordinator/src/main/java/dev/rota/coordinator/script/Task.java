@@ -104,7 +104,10 @@ public sealed interface Task {
                         }
 
                         @Override
-                        public String reconfigure(OperationRequest.Reconfigure r) {
+public String backup(OperationRequest.Backup r) { return cluster(); }
+
+@Override
+public String reconfigure(OperationRequest.Reconfigure r) {
                             return cluster();
                         }
 

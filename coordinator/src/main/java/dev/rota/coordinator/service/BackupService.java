@@ -1,5 +1,9 @@
 package dev.rota.coordinator.service;
 
+import dev.rota.coordinator.domain.data.CopyPolicy;
+import java.util.Set;
+import java.util.TreeMap;
+import dev.rota.coordinator.runtime.agents.CopyMonitor;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.runtime.agents.AgentQueries;
@@ -24,12 +28,12 @@ public final class BackupService {
 
     private final RequestGate gate;
     private final ClusterConfig config;
-    private final AgentQueries agentQueries;
+    private final CopyMonitor copies;
 
-    BackupService(RequestGate gate, ClusterConfig config, AgentQueries agentQueries) {
+    BackupService(RequestGate gate, ClusterConfig config, CopyMonitor copies) {
         this.gate = gate;
         this.config = config;
-        this.agentQueries = agentQueries;
+        this.copies = copies;
     }
 
     /** Asks the agents of a node, a cluster or all clusters. */
@@ -48,13 +52,16 @@ public final class BackupService {
                 throw new Refusal(
                         Refusal.Kind.NOT_FOUND, RefusalCode.NO_NODE, "there is no node or cluster '" + subject + "'");
             }
-            List<String> nodes = List.copyOf(clusterOf.keySet());
-            return gate.respond(agentQueries.backups(nodes), lists -> view(clusterOf, lists));
+            CompletableFuture<SortedMap<String, dev.rota.wire.agent.v1.BackupList>> lists = CompletableFuture.completedFuture(new TreeMap<>());
+for (String cluster : Set.copyOf(clusterOf.values())) {
+    List<String> nodes = clusterOf.keySet().stream().filter(node -> cluster.equals(clusterOf.get(node))).toList();
+    lists = lists.thenCombine(copies.list(cluster, nodes), (all, more) -> { all.putAll(more); return all; });
+}
+return gate.respond(lists, all -> view(clusterOf, all));
         });
     }
 
-    private static BackupList view(
-            Map<String, String> clusterOf, SortedMap<String, dev.rota.wire.agent.v1.BackupList> lists) {
+    private BackupList view(Map<String, String> clusterOf, SortedMap<String, dev.rota.wire.agent.v1.BackupList> lists) {
         BackupList.Builder all = BackupList.newBuilder();
         List<String> problems = new ArrayList<>();
         clusterOf.forEach((node, cluster) -> {
@@ -75,7 +82,9 @@ public final class BackupService {
                                 .setPath(b.getPath())
                                 .setSizeBytes(b.getSizeBytes())
                                 .setKeepUntil(b.getKeepUntil()));
-                list.getProblemsList().forEach(p -> problems.add(node + ": " + p));
+                list.getCopiesList().forEach(copy -> all.addCopiesBuilder().setBackup(view(cluster, copy.getBackup())).setSnapshot(copy.getSnapshot()).setForeign(copy.getForeign()).setRepository(config.copies(cluster).map(CopyPolicy::repository).orElse("")));
+if (!list.getRepositoryProblem().isEmpty()) { problems.add(node + " cannot list its copies: " + list.getRepositoryProblem()); }
+list.getProblemsList().forEach(p -> problems.add(node + ": " + p));
             }
         });
         return all.addAllProblems(problems).build();

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.service;
 
+import java.util.stream.Stream;
+import dev.rota.coordinator.runtime.doctor.CopyDoctor;
 import dev.rota.coordinator.runtime.doctor.FailoverDoctor;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
@@ -56,6 +58,7 @@ public final class DoctorService {
     private final CalendarDoctor calendar;
     private final RunDoctor runs;
 private final FailoverDoctor failover;
+private final CopyDoctor copies;
     private final CertificateExpiry certificates;
     private final DriftAcceptance acceptance;
     private final ManualRepairs manualRepairs;
@@ -73,7 +76,7 @@ private final FailoverDoctor failover;
             Doctor doctor,
             ServiceDoctor service,
             CalendarDoctor calendar,
-            RunDoctor runs, FailoverDoctor failover, CertificateExpiry certificates,
+            RunDoctor runs, FailoverDoctor failover, CopyDoctor copies, CertificateExpiry certificates,
             DriftAcceptance acceptance,
             ManualRepairs manualRepairs,
             CoordinatorViews members,
@@ -91,6 +94,7 @@ private final FailoverDoctor failover;
         this.calendar = calendar;
         this.runs = runs;
 this.failover = failover;
+this.copies = copies;
         this.certificates = certificates;
         this.acceptance = acceptance;
         this.manualRepairs = manualRepairs;
@@ -119,10 +123,10 @@ this.failover = failover;
         List<Inventory.Cluster> clusters = Futures.unchecked(() -> clusters(cluster));
         List<CompletableFuture<ServiceDoctor.Result>> surveys =
                 clusters.stream().map(c -> service.examine(c, callerWaits)).toList();
-        CompletableFuture<Diagnosis.Builder> found =
-                gate.respond(CompletableFuture.allOf(surveys.toArray(CompletableFuture<?>[]::new)), done -> {
+        List<CompletableFuture<ServiceDoctor.Result>> results = Stream.concat(surveys.stream(), clusters.stream().map(copies::examine)).toList();
+CompletableFuture<Diagnosis.Builder> found = gate.respond(CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new)), done -> {
                     Diagnosis.Builder b = Futures.unchecked(() -> diagnose(cluster)).toBuilder();
-                    surveys.stream().map(CompletableFuture::join).forEach(result -> {
+                    results.stream().map(CompletableFuture::join).forEach(result -> {
                         result.findings().forEach(f -> b.addProblems(problem(f)));
                         b.addAllWarnings(result.warnings());
                     });

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service;
 
+import dev.rota.coordinator.runtime.doctor.CopyDoctor;
 import dev.rota.coordinator.runtime.doctor.FailoverDoctor;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
@@ -133,7 +134,7 @@ public final class OperatorWiring {
                         c.recipeAdoption(),
                         c.forecasts()),
                 new RolloutStreamService(gate, state, c.agents(), rollouts, c.logs(), c.forecasts(), streams, clock),
-                new BackupService(gate, config, c.agentQueries()),
+                new BackupService(gate, config, c.copies()),
                 modules,
                 new ScriptService(
                         gate,
@@ -160,7 +161,7 @@ public final class OperatorWiring {
                         c.newDoctor(),
                         c.newServiceDoctor(),
                         c.newCalendarDoctor(),
-                        new RunDoctor(state, c.standingScripts(), c.advanceChecks()), new FailoverDoctor(c.members(), c.agents()), new CertificateExpiry(state, c.members(), c.announcements(), clock),
+                        new RunDoctor(state, c.standingScripts(), c.advanceChecks()), new FailoverDoctor(c.members(), c.agents()), new CopyDoctor(config, c.copies()), new CertificateExpiry(state, c.members(), c.announcements(), clock),
                         c.newAcceptance(),
                         c.newManualRepairs(),
                         coordinators,

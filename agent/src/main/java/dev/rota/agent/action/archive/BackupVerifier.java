@@ -18,7 +18,10 @@ import java.util.TreeMap;
 
 /** Locates a backup by its recorded digest and verifies it by the rules of the restore. Thread-safe. */
 public final class BackupVerifier {
-    private static final String SIDECAR = ".sha256";
+    static final String SIDECAR = ".sha256";
+/** Beside an archive that was made from a copy: the digest of the original, by which the journal knows the backup. */
+static final String COPY_OF = ".copy-of";
+
 
     private final Path data;
 
@@ -46,15 +49,16 @@ public final class BackupVerifier {
                         StepCode.BACKUP_MISSING,
                         "there is no backup with SHA-256 " + sha256 + " in " + directory
                                 + "; a restore needs the archive and its .sha256 file"));
-        Verified known = latest;
+        String actual = digest(archive);
+Verified known = latest;
         List<Bulk> bulks = Bulk.of(archive);
-        if (known.sha256().equals(sha256) && known.bulks().equals(bulks)) {
+        if (known.sha256().equals(actual) && known.bulks().equals(bulks)) {
             ArchiveRunner.run(
-                    new ArchiveJob(ArchiveJob.Operation.COMPARE_DIGEST, archive, List.of(), sha256, data, 0), progress);
+                    new ArchiveJob(ArchiveJob.Operation.COMPARE_DIGEST, archive, List.of(), actual, data, 0), progress);
         } else {
             ArchiveJob.Result result = ArchiveRunner.run(
-                    new ArchiveJob(ArchiveJob.Operation.VERIFY, archive, List.of(), sha256, data, 0), progress);
-            known = new Verified(sha256, bulks, result.files());
+                    new ArchiveJob(ArchiveJob.Operation.VERIFY, archive, List.of(), actual, data, 0), progress);
+            known = new Verified(actual, bulks, result.files());
             latest = known;
         }
         return facts(archive, sha256, known.files());
@@ -70,7 +74,16 @@ public final class BackupVerifier {
         return facts;
     }
 
-    /** The archives in a directory, by the digest in their digest files. */
+    /** The digest in an archive's digest file. */
+static String digest(Path archive) throws IOException {
+    return DurableFiles.readText(ArchiveAction.sidecar(archive)).orElse("").split("\\s", 2)[0];
+}
+
+static Optional<String> original(Path archive) throws IOException {
+    return DurableFiles.readText(archive.resolveSibling(archive.getFileName() + COPY_OF)).map(String::strip);
+}
+
+/** The archives in a directory, by the digest that they had when the backup was made. */
     public static SortedMap<String, Path> archives(Path directory) throws IOException {
         SortedMap<String, Path> archives = new TreeMap<>();
         try (DirectoryStream<Path> sidecars = Files.newDirectoryStream(directory, "*" + SIDECAR)) {
@@ -78,7 +91,7 @@ public final class BackupVerifier {
                 String name = String.valueOf(sidecar.getFileName());
                 Path archive = sidecar.resolveSibling(name.substring(0, name.length() - SIDECAR.length()));
                 if (Files.isRegularFile(archive)) {
-                    DurableFiles.readText(sidecar).ifPresent(text -> archives.put(text.split("\\s", 2)[0], archive));
+                    archives.put(original(archive).orElse(digest(archive)), archive);
                 }
             }
             return archives;

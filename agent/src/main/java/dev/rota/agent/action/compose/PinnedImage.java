@@ -31,11 +31,13 @@ record PinnedImage(String service, String id, String reference, String digest) {
         records.store(
                 name,
                 images.stream()
-                        .map(image -> String.join(" ", image.service, image.id, image.reference, image.digest))
+                        .map(PinnedImage::line)
                         .toList());
     }
 
-    boolean canBePulled() {
+    String line() { return String.join(" ", service, id, reference, digest); }
+
+boolean canBePulled() {
         return !digest.equals(UNKNOWN);
     }
 

@@ -112,7 +112,7 @@ public final class ApplyCommand extends RemoteCommand {
      *
      * @param noWait fail instead of waiting for the calendar
      */
-    static Rollout start(CommandContext context, OperatorClient client, String plan, boolean noWait) {
+    public static Rollout start(CommandContext context, OperatorClient client, String plan, boolean noWait) {
         try {
             Rollout started = client.call(
                     OperatorGrpc.getApplyPlanMethod(),

@@ -6,14 +6,14 @@ import dev.rota.wire.operator.v1.Plan;
 import picocli.CommandLine.Option;
 
 /** The option that shows a plan in full instead of its summary. */
-final class ExplainOption {
+public final class ExplainOption {
     @Option(
             names = "--explain",
             description = "Show the full plan instead of the summary: all rules, batches, digests, rollback details"
                     + " and time-outs.")
     boolean enabled;
 
-    String text(Plan plan, Page page) {
+    public String text(Plan plan, Page page) {
         return PlanView.text(plan, page, enabled);
     }
 
@@ -21,7 +21,7 @@ final class ExplainOption {
         return PlanView.beforeQuestions(plan, page, enabled);
     }
 
-    String preview(Plan plan, Page page) {
+    public String preview(Plan plan, Page page) {
         return PlanView.preview(plan, page, enabled);
     }
 }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options that set the timing of the health gate. */
-final class GateOptions {
+public final class GateOptions {
     @Option(
             names = "--stable",
             paramLabel = "TIME",
@@ -32,7 +32,7 @@ final class GateOptions {
             description = "Health gate: interval between probes. Default: from the recipe.")
     @Nullable Duration gateEvery;
 
-    void into(CreatePlanRequest.Builder request) {
+    public void into(CreatePlanRequest.Builder request) {
         ifGiven(gateWait, request::setGateWaitMs);
         ifGiven(stable, request::setGateStableMs);
         ifGiven(gateRetry, request::setGateRetryMs);

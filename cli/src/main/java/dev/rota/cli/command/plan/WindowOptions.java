@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Options that bind a plan to a maintenance window. */
-final class WindowOptions {
+public final class WindowOptions {
     @Option(
             names = "--in-window",
             arity = "0..1",
@@ -27,11 +27,11 @@ final class WindowOptions {
                     + " operator.")
     Choices.@Nullable AtClose atClose;
 
-    void validate(OptionValidator options) {
+    public void validate(OptionValidator options) {
         options.require(atClose == null || !window.isEmpty(), "at-close", "--at-close needs --in-window");
     }
 
-    void into(CreatePlanRequest.Builder request) {
+    public void into(CreatePlanRequest.Builder request) {
         request.setInWindow(window).setAtClose(atClose == null ? "" : Choices.word(atClose));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.cli.command.script;
 
+import dev.rota.cli.command.recovery.BackupCommand;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.base.Subcommand;
@@ -55,8 +56,7 @@ final class OperationReader {
             "no-wait",
             "override-notes",
             "rehearse",
-            "rollback-of",
-            "wait");
+            "rollback-of", "wait", "yes");
 
     private static final Pattern OPTION = Pattern.compile("--([a-z][a-z-]*)");
     private static final Pattern INVALID = Pattern.compile("Invalid value for option '--[a-z-]+'[^:]*: ");
@@ -128,6 +128,7 @@ final class OperationReader {
                 switch (operation) {
                     case UPGRADE -> new PlanCommand();
                     case RESTART -> new RestartCommand();
+case BACKUP -> new BackupCommand();
                     case RECONFIGURE -> new ReconfigureCommand();
                     case PATCH -> new PatchCommand();
                     case RELOAD -> new ReloadCommand();

@@ -142,6 +142,9 @@ List<CoordinatorConfig.Member> learnedMembers() throws IOException {
     return members;
 }
 
+/** This backup, after its file was renamed. */
+Backup at(Path moved) { return new Backup(moved, manifest, state, config, files); }
+
 boolean hasAuthority() {
         return files.containsKey(BackupLayout.AUTHORITY);
     }

@@ -1,5 +1,10 @@
 package dev.rota.coordinator.app.recovery;
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.io.MoreFiles;
+import picocli.CommandLine.ParameterException;
 
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.codec.JournalState;
@@ -30,12 +35,11 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "The coordinator's configuration file. If it does not exist, it is taken from the backup.")
     private Path configFile;
 
-    @Option(
-            names = "--from",
-            required = true,
-            paramLabel = "FILE",
-            description = "A file written by 'rota-coordinator backup'.")
-    private Path from;
+    @Option(names = "--from", paramLabel = "FILE", description = "A file written by 'rota-coordinator backup'. With --repository: a snapshot or a coordinator's name; default: the newest backup.")
+private @Nullable String from;
+
+@Mixin
+private RepositoryOptions repository;
 
     @Mixin
     private PeerCheck peers;
@@ -47,11 +51,23 @@ public final class RestoreCommand implements Callable<Integer> {
     RestoreCommand() {}
 
     @Override
-    public Integer call() throws IOException, JournalException {
-        Backup backup = Backup.verify(from);
+    public Integer call() throws IOException, JournalException, InterruptedException {
+if (!repository.given()) {
+    if (from == null) { throw new ParameterException(spec.commandLine(), "Missing required option: '--from=FILE' or '--repository=REPOSITORY'"); }
+    return restore(Path.of(from));
+}
+// The backup may be larger than a /tmp that is in memory.
+Path directory = Files.createTempDirectory(Path.of("/var/tmp"), "rota-restore");
+try {
+    return restore(repository.fetch(Optional.ofNullable(from), directory.resolve("snapshot"), spec.commandLine().getOut()));
+} finally {
+    MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+} }
+
+private int restore(Path file) throws IOException, JournalException { Backup backup = Backup.verify(file);
         BackupManifest manifest = backup.manifest();
         ConfigOutline config = Files.notExists(configFile)
-                ? ConfigOutline.of(configFile, YamlDocument.parse(backup.config(), from + ":" + BackupLayout.CONFIG))
+                ? ConfigOutline.of(configFile, YamlDocument.parse(backup.config(), file + ":" + BackupLayout.CONFIG))
                 : ConfigOutline.load(configFile);
         config = config.with(backup.learnedMembers());
 Restoration restoration = Restoration.prepare(backup, config);
@@ -65,7 +81,7 @@ Restoration restoration = Restoration.prepare(backup, config);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Restored coordinator " + config.name() + " to " + config.data()
                 + ". It is the only voter, at term " + generation.number() + ".");
-        restoration.kept().forEach(file -> out.println("Kept " + file + ", which differs from the backup."));
+        restoration.kept().forEach(kept -> out.println("Kept " + kept + ", which differs from the backup."));
         NextSteps.print(out, config, state.state(), "Changes since " + manifest.createdAt());
         return ExitCode.OK.code();
     }

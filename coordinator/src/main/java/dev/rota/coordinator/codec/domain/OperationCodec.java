@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.contract.Activation;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Version;
@@ -33,7 +34,7 @@ final class OperationCodec {
     static PlanRecord.Builder write(Plan plan, PlanRecord.Builder to) {
         to.setOperation(plan.operation().label());
         return switch (plan.operation().kind()) {
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, REPAIR, FINALIZE, SELF_UPGRADE -> to;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, BACKUP, REPAIR, FINALIZE, SELF_UPGRADE -> to;
             case RECONFIGURE ->
                 to.setReconfiguration(encode(plan.reconfiguration().orElseThrow()));
             case RELOAD -> to.setReload(ReloadCodec.encode(plan.reload().orElseThrow()));
@@ -50,6 +51,7 @@ final class OperationCodec {
                         .rollout());
             case RESTORE -> restore(first);
             case RESTART -> new Operation.Restart();
+case BACKUP -> new Operation.Backup(first.mode() == Mode.FULL_STOP);
             case RECONFIGURE -> decode(r.getReconfiguration());
             case RELOAD -> ReloadCodec.decode(r.getReload(), first.rollbackOf().map(RollbackSource::rollout));
             case PATCH -> ReloadCodec.decode(r.getPatch());
@@ -128,6 +130,7 @@ final class OperationCodec {
                         "",
                         q.getAgain());
             case RESTART -> new OperationRequest.Restart();
+case BACKUP -> new OperationRequest.Backup();
             case RECONFIGURE ->
                 new OperationRequest.Reconfigure(
                         r.getReconfiguration().getRestart(),
@@ -187,7 +190,10 @@ final class OperationCodec {
         }
 
         @Override
-        public OperationRecord.Builder reconfigure(OperationRequest.Reconfigure r) {
+public OperationRecord.Builder backup(OperationRequest.Backup r) { return to; }
+
+@Override
+public OperationRecord.Builder reconfigure(OperationRequest.Reconfigure r) {
             return to.setReconfiguration(
                     ReconfigurationRecord.newBuilder().setRestart(r.restart()).setLastGood(r.lastGood()));
         }

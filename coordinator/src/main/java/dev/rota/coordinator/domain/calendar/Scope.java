@@ -35,13 +35,15 @@ public record Scope(SortedSet<String> clusters, SortedSet<String> operations, Se
         return kind == OperationKind.FINALIZE || kind == OperationKind.SELF_UPGRADE ? OperationKind.UPGRADE : kind;
     }
 
-    /** A reconfiguration also counts as a restart. */
+    /** A reconfiguration also counts as a restart, and so does a backup that stops the product. */
     public boolean covers(String cluster, String operation, Mode mode) {
         return (clusters.isEmpty() || clusters.contains(cluster))
                 && (operations.isEmpty()
                         || operations.contains(operation)
-                        || (operation.equals(OperationKind.RECONFIGURE.label())
-                                && operations.contains(OperationKind.RESTART.label())))
+                        || (restarts(operation, mode) && operations.contains(OperationKind.RESTART.label())))
                 && (modes.isEmpty() || modes.contains(mode));
     }
+
+private static boolean restarts(String operation, Mode mode) {
+return operation.equals(OperationKind.RECONFIGURE.label()) || (operation.equals(OperationKind.BACKUP.label()) && mode == Mode.FULL_STOP); }
 }

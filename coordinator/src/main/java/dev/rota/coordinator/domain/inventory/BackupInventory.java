@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * The backups that a survey found on a node's disk.
  *
- * @param archives each as {@code HOP/SHA256}
+ * @param archives each as {@code HOP/SHA256}, with an asterisk as the hop of a copy in the repository
  * @param complete whether the agent could list them all
  * @param mounts those of a Compose service that a backup would have now; empty if unknown
  * @param damaged the hops whose archive has failed its verification; {@code archives} leaves them out
@@ -27,6 +27,6 @@ public record BackupInventory(Set<String> archives, boolean complete, List<Mount
 
     /** Whether the backup is proven to be gone. */
     public boolean lacks(String hop, String sha256) {
-        return complete && !archives.contains(hop + "/" + sha256);
+        return complete && !archives.contains(hop + "/" + sha256) && !archives.contains("*/" + sha256);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.plan;
 
+import dev.rota.coordinator.script.Runs;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
 import java.util.Optional;
@@ -12,8 +13,7 @@ public sealed interface Operation
         permits Operation.Upgrade,
                 Operation.Rollback,
                 Operation.Restore,
-                Operation.Restart,
-                Reload,
+                Operation.Restart, Operation.Backup, Reload,
                 Reconfiguration,
                 Patch,
                 Operation.Repair,
@@ -67,7 +67,16 @@ public sealed interface Operation
         }
     }
 
-    /** Runs the compensations that earlier rollouts left pending. */
+    /** Takes the recipe's backup. If that needs a stopped product, it is a restart of all nodes with the backup in between. */
+record Backup(boolean stops) implements Operation {
+@Override
+public OperationKind kind() { return OperationKind.BACKUP; }
+
+@Override
+public boolean keepsNodesInService() { return !stops; }
+}
+
+/** Runs the compensations that earlier rollouts left pending. */
     record Repair() implements Operation {
         @Override
         public OperationKind kind() {
@@ -122,15 +131,14 @@ public sealed interface Operation
         return switch (kind()) {
             case ROLLBACK, RESTORE, REPAIR -> true;
             case RELOAD -> rollbackOf().isPresent();
-            case UPGRADE, RESTART, RECONFIGURE, PATCH, FINALIZE, SELF_UPGRADE -> false;
+            case UPGRADE, RESTART, BACKUP, RECONFIGURE, PATCH, FINALIZE, SELF_UPGRADE -> false;
         };
     }
 
     /** Whether the cluster's metric gates apply. They must not delay the recovery of a failing service. */
     default boolean gatedByMetrics() {
         return switch (kind()) {
-            case UPGRADE, RESTART, RECONFIGURE, PATCH, RELOAD -> !recovers();
-            case ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE -> false;
+            case UPGRADE, RESTART, RECONFIGURE, PATCH, RELOAD -> !recovers(); case BACKUP, ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
 
@@ -143,15 +151,14 @@ public sealed interface Operation
     default boolean keepsNodesInService() {
         return switch (kind()) {
             case RELOAD, SELF_UPGRADE -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, PATCH, REPAIR, FINALIZE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, PATCH, REPAIR, FINALIZE -> false;
         };
     }
 
     /** Whether the product is stopped and started again with the same release and data. */
     default boolean restartsInPlace() {
         return switch (kind()) {
-            case RESTART, PATCH -> true;
-            case RECONFIGURE -> !keepsNodesInService();
+            case RESTART, PATCH -> true; case RECONFIGURE, BACKUP -> !keepsNodesInService();
             case UPGRADE, ROLLBACK, RESTORE, RELOAD, REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
@@ -160,7 +167,7 @@ public sealed interface Operation
     default boolean onlyCompensates() {
         return switch (kind()) {
             case REPAIR -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, FINALIZE, SELF_UPGRADE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, RELOAD, PATCH, FINALIZE, SELF_UPGRADE -> false;
         };
     }
 
@@ -168,14 +175,14 @@ public sealed interface Operation
     default boolean installsPermanently() {
         return switch (kind()) {
             case PATCH, SELF_UPGRADE -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, REPAIR, FINALIZE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, RELOAD, REPAIR, FINALIZE -> false;
         };
     }
 
     /** Whether it acts on the product, so that the product's health, data and configuration matter. */
     default boolean operatesProduct() {
         return switch (kind()) {
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE -> true;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE -> true;
             case SELF_UPGRADE -> false;
         };
     }
@@ -184,7 +191,7 @@ public sealed interface Operation
     default boolean spansAllClusters() {
         return switch (kind()) {
             case SELF_UPGRADE -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE -> false;
         };
     }
 
@@ -192,7 +199,7 @@ public sealed interface Operation
     default boolean raisesVersion() {
         return switch (kind()) {
             case UPGRADE, SELF_UPGRADE -> true;
-            case ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE -> false;
+            case ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE -> false;
         };
     }
 
@@ -201,7 +208,7 @@ public sealed interface Operation
         return switch (kind()) {
             case FINALIZE -> Optional.of("finalization cannot be undone");
             case SELF_UPGRADE -> Optional.of(SelfUpgrade.ONE_WAY);
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, REPAIR -> Optional.empty();
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, RELOAD, PATCH, REPAIR -> Optional.empty();
         };
     }
 }

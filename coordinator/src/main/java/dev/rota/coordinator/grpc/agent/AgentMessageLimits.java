@@ -143,8 +143,10 @@ bounds.text("heartbeat.other_coordinators_unreachable", message.getHeartbeat().g
         count("backups.backups", list.getBackupsCount(), 200);
         texts("backups.problems", list.getProblemsList(), 20, 500);
         count("backups.replaced", list.getReplacedCount(), 200);
-        Stream.concat(list.getBackupsList().stream(), list.getReplacedList().stream())
-                .forEach(b -> {
+        count("backups.copies", list.getCopiesCount(), 200);
+texts("backups.copy_problems", List.of(list.getRepositoryProblem(), list.getCopyFailure()), 2, SENTENCE);
+list.getCopiesList().forEach(copy -> texts("backups.copies", List.of(copy.getSnapshot(), copy.getHolder()), 2, WORD));
+Stream.of(list.getBackupsList().stream(), list.getReplacedList().stream(), list.getCopiesList().stream().map(copy -> copy.getBackup())).flatMap(backups -> backups).forEach(b -> {
                     time("backups.keep_until", b.getKeepUntil());
                     time("backups.at", b.getAt());
                     texts("backups", List.of(b.getRollout(), b.getHop(), b.getVersion(), b.getSha256()), 4, WORD);

@@ -217,11 +217,11 @@ public final class BatchLayout {
     }
 
     /**
-     * Operations that keep the release also keep the data. They skip a backup that needs a stopped product, which often covers all user
+     * Other operations that keep the release also keep the data. They skip a backup that needs a stopped product, which often covers all user
      * files.
      */
     private boolean backsUp() {
-        return kind == OperationKind.UPGRADE || !backsUpStopped(recipe);
+        return kind == OperationKind.UPGRADE || kind == OperationKind.BACKUP || !backsUpStopped(recipe);
     }
 
     private PlannedStep step(Phase phase) {
@@ -240,7 +240,7 @@ public final class BatchLayout {
     private boolean runs(Phase phase) {
         return switch (kind) {
             case UPGRADE -> true;
-            case RESTART, RECONFIGURE -> !INSTALLS.contains(phase);
+            case RESTART, BACKUP, RECONFIGURE -> !INSTALLS.contains(phase);
             case PATCH -> !INSTALLS.contains(phase) || Patch.PHASES.contains(phase);
             case ROLLBACK, RESTORE, RELOAD, REPAIR, FINALIZE, SELF_UPGRADE ->
                 throw new IllegalStateException("a " + kind.label() + " has its own layout");

@@ -28,7 +28,7 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
     /** The allowed delay between an opening and the first turn. The admission must be committed first, possibly after a leader change. */
     private static final Duration SPARE = Duration.ofSeconds(10);
 
-    private static final Set<Phase> AHEAD = EnumSet.of(Phase.STAGE, Phase.CHECK);
+    private static final Set<Phase> AHEAD = EnumSet.of(Phase.PREPARE_COPY, Phase.STAGE, Phase.CHECK);
     private static final Set<Phase> LEADS = EnumSet.of(Phase.ANNOUNCE, Phase.BACKUP);
     /** Phases that only one node runs at a time. Nodes with parallel turns wait. */
     private static final Set<Phase> ALONE = EnumSet.of(Phase.LEAVE, Phase.JOIN);
@@ -116,9 +116,9 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
         return !settles(b) && steps(b).anyMatch(s -> !AHEAD.contains(s.phase()));
     }
 
-    /** Whether the batch has only compensations and cleanup steps. */
+    /** Whether the batch has only compensations, cleanup steps and copies. */
     private static boolean settles(Batch b) {
-        return steps(b).allMatch(s -> s.undo() || s.phase() == Phase.CLEANUP);
+        return steps(b).allMatch(s -> s.undo() || s.phase() == Phase.CLEANUP || s.phase() == Phase.COPY);
     }
 
     private static boolean isUndone(PlannedStep s) {

@@ -119,7 +119,11 @@ public final class RestartPlanner {
         return new RestartPlanner(in, request, patching.patch(), patching.nodes(), Optional.of(patching)).plan();
     }
 
-    /** Plans the turns of a reconfiguration. */
+    /** Plans a full stop in which the nodes are backed up. */
+static PlanResult planBackup(PlanInputs in, PlanRequest request) {
+return new RestartPlanner(in, request, new Operation.Backup(true), in.cluster().nodes(), Optional.empty()).plan(); }
+
+/** Plans the turns of a reconfiguration. */
     static PlanResult plan(PlanInputs in, PlanRequest request, Reconfiguration change) {
         List<Inventory.Node> nodes = in.cluster().nodes().stream()
                 .filter(n -> change.nodes().containsKey(n.name()))
@@ -129,15 +133,15 @@ public final class RestartPlanner {
 
     private PlanResult plan() {
         boolean serves = operation.keepsNodesInService();
-        boolean stop =
-                !serves && request.options().mode().map(Mode.FULL_STOP::equals).orElseGet(this::alreadyDown);
+        boolean backsUp = operation instanceof Operation.Backup;
+boolean stop = backsUp || (!serves && request.options().mode().map(Mode.FULL_STOP::equals).orElseGet(this::alreadyDown));
         Optional<Refused> refused = staying.refused(false)
                 .or(() -> staying.canaries(nodes))
                 .or(() -> serves ? Optional.empty() : stop ? noCanaries() : outage());
         if (refused.isPresent()) {
             return refused.get();
         }
-        FullStop strategy = BatchLayout.strategy(recipe, nodes.size());
+        FullStop strategy = backsUp ? FullStop.STOP_ALL : BatchLayout.strategy(recipe, nodes.size());
         List<Neighbour> neighbours = patching.map(Patching::neighbours).orElse(List.of());
         Optional<ReconfigurationLayout> activation = operation instanceof Reconfiguration change
                 ? Optional.of(new ReconfigurationLayout(change, estimates))
@@ -224,7 +228,7 @@ public final class RestartPlanner {
         Version version = staying.version();
         ArtifactRef artifact = staying.artifact();
         List<Reason> reasons = new ArrayList<>();
-        reasons.add(ModeDecision.operatorChoice(request));
+        reasons.add(operation instanceof Operation.Backup ? new Reason(Code.RESTART, "the backup of " + recipe.name() + " needs a stop, to be consistent", true) : ModeDecision.operatorChoice(request));
         if (!reasons.get(0).decided()) {
             reasons.add(ModeDecision.notClustered(in, request));
         }

@@ -47,7 +47,9 @@ final class FailureText {
             case CLEANUP -> "clean up";
             case EXPAND -> "run the expand SQL";
             case CONTRACT -> "run the contract SQL";
-            case FINALIZE -> "finalize the upgrade";
+            case PREPARE_COPY -> "prepare the copy of its backup";
+case COPY -> "copy its backup";
+case FINALIZE -> "finalize the upgrade";
             case BEFORE_TURN, WHILE_STOPPED, AFTER_TURN, RUN -> "run its " + phase.label() + " command";
         };
     }

@@ -35,7 +35,7 @@ public record LiveNode(
         List<String> staleModules,
         Optional<StepHistory> history,
         Optional<Instant> historyAt,
-        Optional<StepProgress> progress, String othersUnreachable)
+        Optional<StepProgress> progress, String othersUnreachable, boolean copiesBackups)
         implements WithLiveNode {
     public LiveNode {
         recipeRevisions = List.copyOf(recipeRevisions);
@@ -54,7 +54,7 @@ public record LiveNode(
                 List.of(),
                 Optional.empty(),
                 List.of(),
-                Optional.empty(), Optional.empty(), Optional.empty(), ""); }
+                Optional.empty(), Optional.empty(), Optional.empty(), "", false); }
 
     public LiveNode connected(String version, String newRecipe, String digest, List<String> revisions, Instant now) {
         return new LiveNode(
@@ -68,7 +68,9 @@ public record LiveNode(
                 observation,
                 staleModules,
                 history,
-                Optional.of(now), Optional.empty(), ""); }
+                Optional.of(now), Optional.empty(), "", copiesBackups); }
+
+LiveNode copies(boolean able) { return withCopiesBackups(able); }
 
 LiveNode reaches(String failures) { return withOthersUnreachable(failures); }
 

@@ -84,7 +84,7 @@ public final class LiveNodes {
                 node,
                 (k, old) -> (old == null ? LiveNode.unknown() : old)
                         .reported(hello.getHistory())
-                        .offers(hello.getCommandsList())
+                        .offers(hello.getCommandsList()).copies(hello.getCopiesBackups())
                         .connected(
                                 hello.getAgentVersion(),
                                 hello.getRecipe(),

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.dispatch;
 
+import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.contract.Activation;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Phase;
@@ -126,6 +127,7 @@ public final class Dispatcher {
     private final HoldLog holds = new HoldLog(this::logLater);
 
     private long term;
+    private Function<String, Optional<CopyPolicy>> copies = cluster -> Optional.empty();
     private long settledTerm;
     private Instant leaderSince = Instant.MIN;
     private Duration hearingEnds = Duration.ZERO;
@@ -488,7 +490,10 @@ public final class Dispatcher {
         EventLoops.execute(loop, line);
     }
 
-    private RunStep command(RolloutState rollout, Effect.RunStep step) {
+    /** Sets where the copies of a cluster's backups go. The plan does not store that, so a retry can use a corrected repository. */
+public void copyTo(Function<String, Optional<CopyPolicy>> policies) { copies = policies; }
+
+private RunStep command(RolloutState rollout, Effect.RunStep step) {
         Plan plan = rollout.plan();
         boolean system = plan.bySystem(step.key().phase(), step.undo());
         RunStep.Builder b = RunStep.newBuilder()
@@ -521,7 +526,7 @@ public final class Dispatcher {
         if (step.back()) {
             b.setBackupHop(hopId(rollout));
         }
-        RollbackStepRequests.complete(b, state.get(), rollout, step);
+        RollbackStepRequests.complete(b, state.get(), rollout, step, copies.apply(plan.cluster()));
         if (step.key().phase().runsCommand()) {
             b.getCommandBuilder()
                     .setName(plan.options().commands().name(step.key().phase()))

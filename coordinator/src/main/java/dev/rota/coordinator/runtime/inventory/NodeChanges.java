@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.inventory;
 
+import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -496,7 +497,7 @@ public final class NodeChanges {
     private Optional<String> neededBackup(Cluster cluster, String node) {
         ClusterData data = DataRecords.of(state.get(), cluster.name());
         return data.backups().stream()
-                .filter(b -> b.node().equals(node) && data.needs(b.rollout()))
+                .filter(b -> b.node().equals(node) && data.needs(b.rollout()) && !RolloutHistory.copied(state.get(), b.hop(), b.file()))
                 .findFirst()
                 .map(b -> "backup " + b.hop() + " is on the machine of " + node + "; without it, rolling back "
                         + b.rollout() + " may be impossible");

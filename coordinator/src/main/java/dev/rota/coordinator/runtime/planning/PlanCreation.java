@@ -1,5 +1,10 @@
 package dev.rota.coordinator.runtime.planning;
 
+import java.util.stream.Collectors;
+import dev.rota.coordinator.plan.layout.CopyLayout;
+import dev.rota.coordinator.domain.data.CopyPolicy;
+import dev.rota.coordinator.domain.NameLists;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
@@ -236,7 +241,8 @@ public final class PlanCreation {
         if (kind.kind() == OperationKind.RECONFIGURE) {
             requireLevel(FeatureLevel.RECONFIGURATION, "a reconfiguration");
         }
-        if (request.operation() instanceof OperationRequest.Rejoin) {
+        if (kind.kind() == OperationKind.BACKUP) { requireLevel(FeatureLevel.BACKUPS, "a backup"); }
+if (request.operation() instanceof OperationRequest.Rejoin) {
             requireLevel(FeatureLevel.REJOIN, "nodes that rejoin");
         }
         ClusterChecks checks = config.checks(cluster.name());
@@ -284,7 +290,7 @@ public final class PlanCreation {
             preconditions.hasCommands(laidOut);
         }
         Plan made = withUntested(
-                HotFixWarnings.added(ConfigurationWarnings.added(laidOut, seen.nodes()), seen.nodes()), recipe, seen);
+                HotFixWarnings.added(ConfigurationWarnings.added(withCopies(laidOut), seen.nodes()), seen.nodes()), recipe, seen);
         PlanPreconditions.notReplaced(s, made);
         Plan tested = SmokeBaseline.planned(
                 made, seen.nodes(), made.rollbackOf().flatMap(s::rollout), featureLevel.getAsInt());
@@ -300,7 +306,21 @@ public final class PlanCreation {
         return plan;
     }
 
-    /** An older coordinator would drop the field, so below its level the sentence is a warning. */
+    private Plan withCopies(Plan plan) throws Refusal {
+    Optional<CopyPolicy> policy = config.copies(plan.cluster());
+    List<String> nodes = CopyLayout.candidates(plan);
+    if (policy.isEmpty() || nodes.isEmpty()) { return plan; }
+    requireLevel(FeatureLevel.BACKUPS, "copies of its backups");
+    Map<Boolean, List<String>> able = nodes.stream().collect(Collectors.partitioningBy(preconditions::copiesBackups));
+    List<String> unable = able.getOrDefault(false, List.of());
+    String obstacle = "the agent of " + NameLists.text(unable) + " is too old to copy backups";
+    if (!unable.isEmpty() && policy.get().required()) {
+        throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.COPY_UNSUPPORTED, "cluster " + plan.cluster() + " requires copies, but " + obstacle + "; upgrade it first");
+    }
+    return CopyLayout.added(plan, able.getOrDefault(true, List.of())).withWarnings(unable.isEmpty() ? List.of() : List.of(obstacle));
+}
+
+/** An older coordinator would drop the field, so below its level the sentence is a warning. */
     private Plan withUntested(Plan plan, Recipe recipe, ClusterObserver.Report seen) {
         // A failure on a node that rejoins is not tolerated, so its logins are tested.
         List<NodeObservation> nodes = seen.nodes().values().stream()

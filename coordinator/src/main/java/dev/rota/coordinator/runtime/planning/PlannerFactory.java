@@ -1,4 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
+import dev.rota.wire.agent.v1.BackupList;
+
+import dev.rota.coordinator.runtime.loop.Futures;import dev.rota.coordinator.plan.maintenance.BackupPlanner;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
@@ -61,17 +64,17 @@ public final class PlannerFactory {
     private static final String ARCHIVE = "modules.tar.gz";
 
     private final AgentQueries agentQueries;
-    private final NeighbourSurveys neighbours;
+    private final CopiedBackups copies;
+private final NeighbourSurveys neighbours;
     private final Recipe system;
     private final Function<String, Optional<StoredArtifact>> artifacts;
 
     /** {@code system} is the operating system's recipe; {@code artifacts} finds stored files by digest. */
-    public PlannerFactory(
-            AgentQueries agentQueries,
-            Recipe system,
+    public PlannerFactory(AgentQueries agentQueries, CopiedBackups copies, Recipe system,
             Function<String, Optional<StoredArtifact>> artifacts,
             NeighbourSurveys neighbours) {
-        this.neighbours = neighbours;
+        this.copies = copies;
+this.neighbours = neighbours;
         this.agentQueries = agentQueries;
         this.system = system;
         this.artifacts = artifacts;
@@ -99,7 +102,7 @@ public final class PlannerFactory {
         public boolean readsNotes() {
             return switch (kind) {
                 case UPGRADE -> true;
-                case ROLLBACK, RESTORE, RESTART, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE, SELF_UPGRADE -> false;
+                case ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE, SELF_UPGRADE -> false;
             };
         }
     }
@@ -245,17 +248,19 @@ public final class PlannerFactory {
         }
 
         @Override
-        public CompletableFuture<Prepared> restore(OperationRequest.Restore restore) throws Refusal {
-            Restoring known = backups(state, restore);
-            if (known.saved().stream()
-                    .noneMatch(s -> restore.backup().isEmpty() || s.hop().equals(restore.backup()))) {
-                throw new Refusal(Kind.REFUSED, RefusalCode.NO_BACKUP, RestorePlanner.none(known));
-            }
-            return ready(restore, now -> {
-                Restoring backups = backups(now, restore);
-                return (in, request) -> RestorePlanner.plan(in, request, backups, restore.loss());
-            });
-        }
+public CompletableFuture<Prepared> restore(OperationRequest.Restore restore) throws Refusal {
+CompletableFuture<BackupList> listing = copies.list(cluster.name(), restore.node());
+return listing.isDone() ? CompletableFuture.completedFuture(restore(restore, listing.join())) : listing.thenApply(listed -> Futures.unchecked(() -> restore(restore, listed))); }
+
+private Prepared restore(OperationRequest.Restore restore, BackupList listed) throws Refusal {
+Restoring known = CopiedBackups.merged(backups(state, restore), listed);
+boolean found = known.saved().stream().anyMatch(s -> known.backup().isEmpty() || s.hop().equals(known.backup()));
+String unlisted = listed.getRepositoryProblem().isEmpty() ? "" : "the copies of " + restore.node() + " are unknown: " + listed.getRepositoryProblem();
+if (!found) { throw new Refusal(Kind.REFUSED, RefusalCode.NO_BACKUP, unlisted.isEmpty() ? RestorePlanner.none(known) : unlisted); }
+return new Prepared(restore.kind(), now -> {
+    Restoring backups = CopiedBackups.merged(backups(now, restore), listed);
+    return (in, request) -> noting(Optional.of(unlisted).filter(text -> !text.isEmpty()), RestorePlanner.plan(in, request, backups, restore.loss()));
+}); }
 
         @Override
         public CompletableFuture<Prepared> rejoin(OperationRequest.Rejoin rejoin) {
@@ -289,7 +294,10 @@ public final class PlannerFactory {
         }
 
         @Override
-        public CompletableFuture<Prepared> reconfigure(OperationRequest.Reconfigure choice) {
+public CompletableFuture<Prepared> backup(OperationRequest.Backup backup) { return ready(backup, now -> BackupPlanner::plan); }
+
+@Override
+public CompletableFuture<Prepared> reconfigure(OperationRequest.Reconfigure choice) {
             return ready(choice, now -> (in, request) -> ReconfigurationPlanner.plan(in, request, choice));
         }
 

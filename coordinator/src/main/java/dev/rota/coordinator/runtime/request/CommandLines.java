@@ -95,7 +95,7 @@ public final class CommandLines {
                     .option("--modules", String.join(",", c.getNamesList()))
                     .option("--from", c.getArtifact().isEmpty() ? c.getRelease() + c.getRollout() : "SOURCE");
         }
-        return new CommandLines(q.getRestart() ? "restart" : "plan", q.getCluster());
+        return new CommandLines(q.getBackup() ? "backup" : q.getRestart() ? "restart" : "plan", q.getCluster());
     }
 
     /** One command for all steps of a remedy. {@code bestRollback} means that {@code rota rollback} would take it. */

@@ -116,7 +116,7 @@ public final class Steps {
                                         remaining.stream().filter(r::leftOut).toList())
                                 .build())
                         : "";
-            case SELF_UPGRADE -> CommandLines.plan(q.build());
+            case SELF_UPGRADE, BACKUP -> CommandLines.plan(q.build());
             case RELOAD ->
                 CommandLines.plan(q.setReload(ModuleChoice.newBuilder().setRollout(r.id()))
                         .build());

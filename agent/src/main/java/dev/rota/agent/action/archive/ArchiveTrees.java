@@ -1,0 +1,78 @@
+package dev.rota.agent.action.archive;
+
+import dev.rota.agent.action.api.ActionFailure;
+import java.util.Comparator;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.FileTrees;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.nio.file.Path;
+import dev.rota.agent.action.api.Progress;
+import java.util.Set;
+import java.util.stream.Stream;
+/**
+ * Turns the directory of a backup into a tree of plain files, and back. A compressed archive changes throughout when one file in it
+ * does, so restic could not recognize what it already has.
+ */
+public final class ArchiveTrees {
+    /** In a tree: one directory for each archive, named like it. */
+    private static final String ARCHIVES = "archives";
+    /** In a tree: the other files of the backup's directory. */
+    private static final String FILES = "files";
+    /** Where a restore unpacks. */
+    private static final String SCRATCH = "restored";
+
+    private final Path data;
+    private final long diskFloorBytes;
+    private final Progress progress;
+
+    public ArchiveTrees(Path data, long diskFloorBytes, Progress progress) {
+        this.data = data;
+        this.diskFloorBytes = diskFloorBytes;
+        this.progress = progress;
+    }
+
+    /** Unpacks and verifies the archives into an empty directory, and adds the other files. */
+    public void unpack(Path backup, Path tree) throws ActionFailure, IOException, InterruptedException {
+        Path files = Files.createDirectory(tree.resolve(FILES));
+        Set<Path> archives = Set.copyOf(BackupVerifier.archives(backup).values());
+        for (Path archive : archives) {
+            String sha256 = BackupVerifier.digest(archive);
+            Path into = Files.createDirectories(tree.resolve(ARCHIVES).resolve(name(archive)));
+            ArchiveRunner.run(new ArchiveJob(ArchiveJob.Operation.RESTORE, archive, List.of(into), sha256, data, diskFloorBytes), progress);
+            Files.writeString(files.resolve(name(archive) + BackupVerifier.COPY_OF), BackupVerifier.original(archive).orElse(sha256) + "\n");
+        }
+        for (Path entry : entries(backup)) {
+            if (!name(entry).equals(SCRATCH) && archives.stream().noneMatch(archive -> name(entry).startsWith(name(archive)))) {
+                FileTrees.copy(entry, files.resolve(name(entry)), bytes -> {});
+            }
+        }
+    }
+
+    /** Makes the backup's directory from a tree, which it uses up. What the directory had is kept, as NAME.damaged. */
+    public void pack(Path tree, Path backup) throws ActionFailure, IOException, InterruptedException {
+        Path made = tree.resolve(FILES);
+        for (Path content : entries(tree.resolve(ARCHIVES))) {
+            ArchiveRunner.run(new ArchiveJob(ArchiveJob.Operation.CREATE, made.resolve(name(content)), entries(content), "", data, diskFloorBytes), progress);
+            FileTrees.delete(content);
+        }
+        for (Path old : entries(backup)) {
+            if (!name(old).endsWith(".damaged") && !name(old).equals(SCRATCH)) {
+                Path aside = old.resolveSibling(name(old) + ".damaged");
+                FileTrees.delete(aside);
+                Files.move(old, aside);
+            }
+        }
+        // A digest file makes its archive count, so those come last.
+        for (Path entry : entries(made).stream().sorted(Comparator.comparing(file -> name(file).endsWith(BackupVerifier.SIDECAR))).toList()) {
+            DurableFiles.move(entry, backup.resolve(name(entry)));
+        }
+    }
+
+    private static List<Path> entries(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) { return entries.sorted().toList(); }
+    }
+
+    private static String name(Path file) { return String.valueOf(file.getFileName()); }
+}

@@ -1,0 +1,104 @@
+package dev.rota.agent.copy;
+
+import java.util.ArrayList;
+import dev.rota.agent.action.configuration.ConfigurationPaths;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.FileTrees;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.nio.file.Path;
+import dev.rota.agent.action.compose.ProjectSetup;
+import dev.rota.agent.action.api.StepContext;
+import java.nio.file.LinkOption;
+import java.nio.file.StandardCopyOption;
+
+/**
+ * The files that a backup lacks and that an empty host needs: the agent's configuration and identity, the product's configuration, and
+ * a Compose project. They are kept as a tree that mirrors their absolute paths, with owners and modes.
+ */
+public final class NodeSetup {
+    /** Its name in a snapshot. */
+    public static final String ENTRY = "setup";
+
+    /** More is data, such as a library of media that is mounted read-only. */
+    private static final long MAX_MOUNT_BYTES = 10 << 20;
+    private static final int MAX_MOUNT_FILES = 2000;
+
+    private NodeSetup() {}
+
+    /** Copies the node's files into a new directory, and returns those that were left out for their size. */
+    public static List<Path> capture(StepContext context, List<Path> own, Path tree, Deadline deadline) throws IOException, InterruptedException {
+        DataLayout places = context.places();
+        List<Path> paths = new ArrayList<>(own);
+        paths.addAll(List.of(places.testAccount(), places.role(), places.data().resolve("discovered-" + context.recipe().name() + ".properties")));
+        paths.addAll(ConfigurationPaths.of(context, deadline));
+        List<Path> omitted = new ArrayList<>();
+        DurableFiles.directories(tree);
+        if (context.isComposeService()) {
+            ProjectSetup project = ProjectSetup.of(context, deadline);
+            for (Path path : project.files()) { (isSmall(path) ? paths : omitted).add(path); }
+            for (Map.Entry<Path, String> record : project.records().entrySet()) { Files.writeString(mirror(record.getKey(), tree), record.getValue()); }
+        }
+        for (Path path : paths) {
+            if (Files.exists(path) && Files.notExists(below(tree, path), LinkOption.NOFOLLOW_LINKS)) {
+                FileTrees.copy(path.toRealPath(), mirror(path, tree), bytes -> {});
+            } else if (Files.isDirectory(path)) {
+                var unused = addMissing(path.toRealPath(), below(tree, path), new ArrayList<>());
+            }
+        }
+        return omitted;
+    }
+
+    private static boolean isSmall(Path path) throws IOException {
+        long[] bytesAndFiles = {0, 0};
+        if (Files.exists(path)) {
+            FileTrees.visit(path.toRealPath(), (file, found) -> {
+                bytesAndFiles[0] += found.size();
+                return bytesAndFiles[0] <= MAX_MOUNT_BYTES && ++bytesAndFiles[1] <= MAX_MOUNT_FILES;
+            });
+        }
+        return bytesAndFiles[0] <= MAX_MOUNT_BYTES && bytesAndFiles[1] <= MAX_MOUNT_FILES;
+    }
+
+    private static Path below(Path tree, Path path) { return tree.resolve(Path.of("/").relativize(path.toAbsolutePath().normalize())); }
+
+    /** The place of a path in the tree, whose parents it creates like the real ones. */
+    private static Path mirror(Path path, Path tree) throws IOException {
+        Path parent = path.toAbsolutePath().normalize().getParent();
+        if (parent != null && Files.notExists(below(tree, parent))) { Files.copy(parent, mirror(parent, tree), StandardCopyOption.COPY_ATTRIBUTES); }
+        return below(tree, path);
+    }
+
+    /**
+     * What a restore has done.
+     *
+     * @param present the files that the host now has as in the setup
+     * @param kept those that exist with another content
+     */
+    public record Outcome(List<Path> present, List<Path> kept) {}
+
+    /** Creates the files of a tree that the host lacks. It overwrites none. */
+    public static Outcome restore(Path tree, Path root) throws IOException {
+        List<Path> kept = new ArrayList<>();
+        return new Outcome(addMissing(tree, root, kept), kept);
+    }
+
+    private static List<Path> addMissing(Path from, Path to, List<Path> kept) throws IOException {
+        List<Path> present = new ArrayList<>();
+        FileTrees.visit(from, (file, found) -> {
+            Path target = to.resolve(from.relativize(file));
+            if (Files.notExists(target, LinkOption.NOFOLLOW_LINKS)) {
+                Path partial = found.isDirectory() ? target : FileTrees.beside(target);
+                Files.copy(file, partial, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
+                Files.move(partial, target);
+            }
+            if (found.isRegularFile()) { (Files.isRegularFile(target) && Files.mismatch(file, target) < 0 ? present : kept).add(target); }
+            return true;
+        });
+        return present;
+    }
+}
