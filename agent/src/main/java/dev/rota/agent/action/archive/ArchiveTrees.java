@@ -54,7 +54,9 @@ public final class ArchiveTrees {
     public void pack(Path tree, Path backup) throws ActionFailure, IOException, InterruptedException {
         Path made = tree.resolve(FILES);
         for (Path content : entries(tree.resolve(ARCHIVES))) {
-            ArchiveRunner.run(new ArchiveJob(ArchiveJob.Operation.CREATE, made.resolve(name(content)), entries(content), "", data, diskFloorBytes), progress);
+            // The new archive gets its own.
+Files.deleteIfExists(content.resolve(Manifest.NAME));
+ArchiveRunner.run(new ArchiveJob(ArchiveJob.Operation.CREATE, made.resolve(name(content)), entries(content), "", data, diskFloorBytes), progress);
             FileTrees.delete(content);
         }
         for (Path old : entries(backup)) {

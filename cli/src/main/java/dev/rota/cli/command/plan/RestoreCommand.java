@@ -34,7 +34,7 @@ public final class RestoreCommand extends RemoteCommand {
             names = "--backup",
             paramLabel = "HOP",
             defaultValue = "",
-            description = "The backup, identified by its hop, such as chat-7.1. Default: the newest backup of the"
+            description = "The backup, identified by its hop, such as chat-7.1, or a copy by its snapshot. Default: the newest backup of the"
                     + " installed release.")
     String backup = "";
 
@@ -51,14 +51,13 @@ public final class RestoreCommand extends RemoteCommand {
     WindowOptions binding = new WindowOptions();
 
     @Mixin
-    ExplainOption explain = new ExplainOption();
-
-    @Option(names = "--dry-run", description = "Show the plan without saving it. The viewer role may do this.")
-    boolean dryRun;
+ApplyOptions applyOptions = new ApplyOptions();
 
     @Override
     public void validate() {
-        binding.validate(new OptionValidator("nodes restore"));
+        var options = new OptionValidator("nodes restore");
+binding.validate(options);
+applyOptions.validate(options);
     }
 
     @Override
@@ -69,10 +68,10 @@ public final class RestoreCommand extends RemoteCommand {
                 .setRestoreBackup(backup)
                 .setAcceptLoss(loss.accept)
                 .setNoBackup(loss.noBackup)
-                .setDryRun(dryRun);
+                ;
         gate.into(request);
         commands.into(request);
         binding.into(request);
-        return context().show(client, client.createPlan(request.build()), explain::text);
+        return applyOptions.run(context(), client, request);
     }
 }

@@ -43,7 +43,7 @@ public final class BackupPlanner {
         List<Plan.PlannedStep> steps = List.of(new Plan.PlannedStep(Phase.BACKUP, spec.on(), spec.within(), true, estimate, false));
         Plan.Batch batch = new Plan.Batch("back up", running.stream().map(node -> new Plan.Lane(node, steps)).toList(), true);
         PlannedHop hop = new PlannedHop(staying.version(), staying.version(), 0, Mode.SOFT, Recipe.FullStop.STOP_ALL,
-            List.of(new Reason(Reason.Code.RESTART, "the nodes are backed up while they serve", true)), List.of(), false, staying.artifact(),
+            List.of(new Reason(Reason.Code.BACKUP, "the nodes are backed up while they serve", true)), List.of(), false, staying.artifact(),
             List.of(new RollbackNote(true, "the release and the data are unchanged", Optional.empty())), RollbackPath.NONE, Optional.empty());
         return new PlanResult.Planned(PlanBuilder.of(in, request, in::member).replicasCompared(false).basis(PlanBasis.stopped(in.stopped()))
             .build(new Operation.Backup(false), List.of(hop), List.of(batch))

@@ -228,7 +228,7 @@ boolean stop = backsUp || (!serves && request.options().mode().map(Mode.FULL_STO
         Version version = staying.version();
         ArtifactRef artifact = staying.artifact();
         List<Reason> reasons = new ArrayList<>();
-        reasons.add(operation instanceof Operation.Backup ? new Reason(Code.RESTART, "the backup of " + recipe.name() + " needs a stop, to be consistent", true) : ModeDecision.operatorChoice(request));
+        reasons.add(operation instanceof Operation.Backup ? new Reason(Code.BACKUP, "the backup of " + recipe.name() + " needs a stop, to be consistent", true) : ModeDecision.operatorChoice(request));
         if (!reasons.get(0).decided()) {
             reasons.add(ModeDecision.notClustered(in, request));
         }

@@ -116,7 +116,7 @@ public final class NodeRollbackSteps {
             return Optional.of("SQL statements are not undone by rolling back a node");
         }
         if (hop.mode() != Mode.SOFT
-                && !restoresComposeService()
+                && !restoresComposeService() && !onlyStoppedForBackup()
                 && !EarlyAbort.canStartAgain(state, node)
                 && state.plan().reconfiguration().isEmpty()) {
             return Optional.of("a single node cannot be rolled back in a full stop");
@@ -171,7 +171,10 @@ public final class NodeRollbackSteps {
                 : Optional.empty();
     }
 
-    /** Only the plan's failure policy accepts the loss of what the new release has written, which grows while a rollout is held. */
+    /** A single server that was stopped for nothing but its backup can simply be started again. */
+private boolean onlyStoppedForBackup() { return state.plan().operation() instanceof Operation.Backup && state.plan().members().size() == 1 && !begun(Phase.START); }
+
+/** Only the plan's failure policy accepts the loss of what the new release has written, which grows while a rollout is held. */
     private boolean restoresComposeService() {
         return ComposeProducts.isGeneric(state.plan().product())
                 && state.plan().options().failure().then() != FailurePolicy.Then.HOLD

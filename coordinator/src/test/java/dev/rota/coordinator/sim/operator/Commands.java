@@ -113,7 +113,7 @@ final class Commands {
             case "doctor" -> {
                 return doctor(a);
             }
-            case "plan", "upgrade", "restart", "patch", "reload", "reconfigure" -> {
+            case "plan", "upgrade", "restart", "backup", "patch", "reload", "reconfigure" -> {
                 if (a.at(2).equals("approve")) {
                     guards.approve(a.at(3));
                 } else if (a.at(2).equals("reject")) {

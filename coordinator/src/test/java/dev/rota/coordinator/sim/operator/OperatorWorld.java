@@ -1,5 +1,7 @@
 package dev.rota.coordinator.sim.operator;
 
+import dev.rota.coordinator.domain.data.CopyPolicy;
+import java.time.Duration;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.FeatureLevel;
@@ -149,8 +151,7 @@ final class OperatorWorld extends Site {
                         commands.onLeader(process),
                         Map.of(ShopRecipe.NAME, checks),
                         ShopCommands.ofCoordinators(),
-                        ReviewRule.OPTIONAL),
-                source.settings(policy));
+                        ReviewRule.OPTIONAL), source.settings(policy), new CopyPolicy.Table(traits.contains(Trait.COPIES) ? new CopyPolicy("/repository", true, 1, Duration.ofDays(7)) : CopyPolicy.NONE, Map.of()));
     }
 
     @Override

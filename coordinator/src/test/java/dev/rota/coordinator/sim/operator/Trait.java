@@ -65,9 +65,11 @@ enum Trait {
     /** The recipe names its configuration: see {@link NodeFiles}. */
     CONFIGURATION,
     /** The recipe neither drains, stops nor starts anything, like that of hosts without a product. */
-    NEVER_STOPS;
+    NEVER_STOPS,
+/** The cluster requires copies of its backups in a repository. */
+COPIES;
 
-    String label() {
+String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -130,8 +132,7 @@ enum Trait {
                     LONG_WAITS,
                     DATA_VERSION,
                     CENSUS,
-                    CONFIGURATION,
-                    NEVER_STOPS -> 0;
+                    CONFIGURATION, NEVER_STOPS, COPIES -> 0;
         };
     }
 }

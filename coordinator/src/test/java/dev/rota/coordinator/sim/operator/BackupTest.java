@@ -1,0 +1,60 @@
+package dev.rota.coordinator.sim.operator;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The command {@code rota backup}, and the steps that copy backups. */
+class BackupTest {
+    private static final String SERVER = "compose full-stop stopped-backup restore copies";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            restore copies                | 0
+            join restore copies           | 0
+            stopped-backup restore copies | 3
+            """)
+    void theProductIsStoppedOnlyIfTheRecipeNeedsThat(String traits, int stops) {
+        RollbackCommandTest.after(traits, "rota backup shop --apply; settle", s -> {
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+            assertThat(s.batches("stop")).hasSize(stops);
+            assertThat(s.plan().getBatches(s.plan().getBatchesCount() - 1).getLanesList()).hasSize(3).allMatch(lane -> lane.getPhasesList().equals(List.of("copy")));
+            s.run("rota nodes restore n1 --accept-loss --apply", "settle");
+            assertThat(s.rollouts()).endsWith("shop-2 succeeded");
+        });
+    }
+
+    @Test
+    void aServerWhoseBackupFailsIsStartedAgain() {
+        RollbackCommandTest.after(SERVER, "fail backup FAILS; rota backup shop --apply; settle", s -> {
+            assertThat(s.rollouts()).containsExactly("shop-1 rolled-back");
+            assertThat(s.world().shop().servers()).allMatch(server -> server.runs() && !server.drained);
+        });
+    }
+
+    @Test
+    void aRequiredCopyThatFailsKeepsTheUpgradedServiceRunning() {
+        RollbackCommandTest.after(SERVER, "fail copy FAILS; rota upgrade shop --to 2.0 --apply; settle", s -> {
+            assertThat(s.rollouts()).containsExactly("shop-1 held");
+            assertThat(s.world().shop().servers()).allMatch(server -> server.running == 2 && !server.drained);
+            s.run("rota rollouts retry shop", "settle");
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+        });
+    }
+
+    @Test
+    void nightlyBackupsKeepWhatTheRollbackNeeds() {
+        RollbackCommandTest.after(SERVER, "rota upgrade shop --to 2.0 --apply; settle" + "; rota backup shop --apply; settle".repeat(3), s -> {
+            assertThat(s.world().shop().server("n1").orElseThrow().backups).extracting(Server.Backup::hop).containsExactly("shop-1.1", "shop-4.1");
+            s.run("rota rollback shop --accept-loss", "settle");
+            assertThat(s.world().shop().servers()).allMatch(server -> server.running == 1);
+        });
+    }
+
+    @Test
+    void aStoppedServerIsNotStartedForItsBackup() {
+        RollbackCommandTest.after(SERVER, "crash n1; sleep 10", s -> assertThat(s.output("rota backup shop")).endsWith("[VERSION_UNKNOWN]"));
+    }
+}
