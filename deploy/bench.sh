@@ -29,6 +29,8 @@
 #   needs 20 GB of disk; --scale 1 omits that
 # deploy/bench.sh outage [--size MB] [DIRECTORY]
 #   the outage that a client sees while a Compose service is upgraded, with 50 MB of files and with 5,000; needs root and 15 GB of disk
+# deploy/bench.sh copy [--size MB] [DIRECTORY]
+#   what a copy to a restic repository adds to the outage, and how much of 2,000 MB it sends again; needs root, weed and 15 GB of disk
 # deploy/bench.sh idle [--deb FILE] [DIRECTORY]
 #   the memory and CPU time of a single server with eight idle Compose projects; needs root, takes about twelve minutes and exits with 3 if
 #   a target is missed
@@ -53,7 +55,7 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
-  targets | idle | backup | outage | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
+  targets | idle | backup | outage | copy | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
     which=$1
     shift
     ;;
@@ -66,6 +68,7 @@ need_jdk
 [ "$which" != idle ] || exec "$repo/deploy/lib/bench-idle.sh" "$@"
 [ "$which" != backup ] || exec "$repo/deploy/lib/bench-backup.sh" "$@"
 [ "$which" != outage ] || exec "$repo/deploy/lib/bench-outage.sh" "$@"
+[ "$which" != copy ] || exec "$repo/deploy/lib/bench-copy.sh" "$@"
 directory=${1:-$repo/deploy/target/bench}
 if [ "$which" = all ]; then
   "$repo/deploy/lib/bench-targets.sh" "$directory" || case $? in

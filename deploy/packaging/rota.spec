@@ -15,6 +15,7 @@ AutoReqProv: no
 Requires: @REQUIRES@
 Requires: /usr/bin/find /usr/bin/setsid /usr/sbin/useradd
 Recommends: bubblewrap iproute
+Suggests: restic
 
 %description
 Rota plans and runs upgrades of clustered products, node by node.

@@ -1,7 +1,5 @@
 package dev.rota.e2e;
 
-import java.util.ArrayList;
-import java.util.List;
 import static dev.rota.e2e.Scene.DONE;
 import static dev.rota.e2e.Scene.ENDED_BADLY;
 import static dev.rota.e2e.Scene.HELD;
@@ -10,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -24,12 +24,19 @@ final class Runbook {
     Runbook(String page, Installation rota, Path directory) throws IOException {
         this.rota = rota;
         this.directory = directory;
-        this.commands = commands(page); }
+        this.commands = commands(page);
+    }
 
-/** The lines of a page's shell blocks. */
-static List<String> commands(String page) throws IOException {
-Path file = Path.of(System.getProperty("rota.repository"), "deploy/doc/how-to", page);
-return Pattern.compile("(?ms)^ *```sh\n(.*?)^ *```$").matcher(Files.readString(file)).results().flatMap(block -> block.group(1).lines()).map(String::strip).toList(); }
+    /** The lines of a page's shell blocks. */
+    static List<String> commands(String page) throws IOException {
+        Path file = Path.of(System.getProperty("rota.repository"), "deploy/doc/how-to", page);
+        return Pattern.compile("(?ms)^ *```sh\n(.*?)^ *```$")
+                .matcher(Files.readString(file))
+                .results()
+                .flatMap(block -> block.group(1).lines())
+                .map(String::strip)
+                .toList();
+    }
 
     /** Replaces a placeholder or path of the page from now on. */
     void set(String placeholder, Object value) {

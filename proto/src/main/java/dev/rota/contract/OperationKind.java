@@ -14,7 +14,9 @@ public enum OperationKind {
     PATCH,
     REPAIR,
     FINALIZE,
-    SELF_UPGRADE, RECONFIGURE, BACKUP;
+    SELF_UPGRADE,
+    RECONFIGURE,
+    BACKUP;
 
     /** The name in scripts, scopes, replies and the journal. */
     public String label() {

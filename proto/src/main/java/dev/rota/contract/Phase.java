@@ -36,10 +36,10 @@ public enum Phase {
     AFTER_TURN("after-turn"),
     /** The command of a script's step; not part of a rollout. */
     RUN("run"),
-/** Records the node's setup for the copy of its backup, and tests a repository that is required. */
-PREPARE_COPY("prepare-copy"),
-/** Copies the rollout's backups to the cluster's repository, once the service is back. */
-COPY("copy");
+    /** Records the node's setup for the copy of its backup, and tests a repository that is required. */
+    PREPARE_COPY("prepare-copy"),
+    /** Copies the rollout's backups to the cluster's repository, once the service is back. */
+    COPY("copy");
 
     private final String label;
 
@@ -63,9 +63,11 @@ COPY("copy");
     }
 
     /** Whether its steps concern the copy of a backup. No recipe defines such a phase. */
-public boolean copies() { return this == PREPARE_COPY || this == COPY; }
+    public boolean copies() {
+        return this == PREPARE_COPY || this == COPY;
+    }
 
-public static Optional<Phase> of(String label) {
+    public static Optional<Phase> of(String label) {
         return Arrays.stream(values()).filter(p -> p.label.equals(label)).findFirst();
     }
 }

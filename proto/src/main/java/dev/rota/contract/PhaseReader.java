@@ -50,7 +50,10 @@ final class PhaseReader {
             Phase.CONTRACT,
             Phase.BEFORE_TURN,
             Phase.WHILE_STOPPED,
-            Phase.AFTER_TURN, Phase.RUN, Phase.PREPARE_COPY, Phase.COPY));
+            Phase.AFTER_TURN,
+            Phase.RUN,
+            Phase.PREPARE_COPY,
+            Phase.COPY));
 
     /** The phases of a module reload, during which the product keeps running. */
     private static final Set<Phase> MODULES =
@@ -245,7 +248,9 @@ final class PhaseReader {
 
     private void unknown(YamlMap map, String key) {
         Set<Phase> known = modules ? MODULES : TURN;
-        if (Phase.of(key).filter(phase -> !phase.runsCommand() && !phase.copies()).isPresent()) {
+        if (Phase.of(key)
+                .filter(phase -> !phase.runsCommand() && !phase.copies())
+                .isPresent()) {
             map.problems()
                     .add(
                             map.at(key),

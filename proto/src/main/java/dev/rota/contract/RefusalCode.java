@@ -148,7 +148,8 @@ public enum RefusalCode {
     WINDOW_EXISTS,
     WINDOW_IN_USE,
     WINDOW_OVER,
-    WINDOW_SCOPE, COPY_UNSUPPORTED;
+    WINDOW_SCOPE,
+    COPY_UNSUPPORTED;
 
     /** Whether a code received as text is this one. */
     public boolean matches(String code) {

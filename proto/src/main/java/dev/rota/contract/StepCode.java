@@ -60,8 +60,8 @@ public enum StepCode {
     ABORTED,
     /** The product's edited configuration did not pass its validation. */
     CONFIGURATION_INVALID,
-/** A backup could not be copied to its repository, or fetched from there. */
-COPY_FAILED;
+    /** A backup could not be copied to its repository, or fetched from there. */
+    COPY_FAILED;
 
     /** The code with that name; empty for one that only a newer agent knows. */
     public static Optional<StepCode> of(String name) {
@@ -98,7 +98,8 @@ COPY_FAILED;
                     STEP_CONFLICT,
                     INTERNAL,
                     ABORTED,
-                    CONFIGURATION_INVALID, COPY_FAILED -> false;
+                    CONFIGURATION_INVALID,
+                    COPY_FAILED -> false;
         };
     }
 }

@@ -1,5 +1,4 @@
 package dev.rota.enrollment;
-import dev.rota.wire.enrollment.v1.JoiningCoordinator;
 
 import com.google.protobuf.ByteString;
 import dev.rota.net.PemFiles;
@@ -7,6 +6,7 @@ import dev.rota.wire.enrollment.v1.EnrollRequest;
 import dev.rota.wire.enrollment.v1.EnrollmentGrpc;
 import dev.rota.wire.enrollment.v1.GetAuthorityRequest;
 import dev.rota.wire.enrollment.v1.IssuedCertificate;
+import dev.rota.wire.enrollment.v1.JoiningCoordinator;
 import dev.rota.wire.enrollment.v1.JoiningNode;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
@@ -90,19 +90,22 @@ public final class Enrollment {
      * @param node empty for an operator
      * @return the result, which always lists coordinators
      */
-    public IssuedCertificate enroll(String token, Optional<JoiningNode> node, IdentityFiles files) throws IOException, InterruptedException {
-    EnrollRequest.Builder request = EnrollRequest.newBuilder();
-    node.ifPresent(request::setNode);
-    return enroll(token, request, files);
-}
+    public IssuedCertificate enroll(String token, Optional<JoiningNode> node, IdentityFiles files)
+            throws IOException, InterruptedException {
+        EnrollRequest.Builder request = EnrollRequest.newBuilder();
+        node.ifPresent(request::setNode);
+        return enroll(token, request, files);
+    }
 
-/** Like {@link #enroll}, for a coordinator. The result has its setup. */
-public IssuedCertificate enrollCoordinator(String token, JoiningCoordinator coordinator, IdentityFiles files) throws IOException, InterruptedException {
-    return enroll(token, EnrollRequest.newBuilder().setCoordinator(coordinator), files);
-}
+    /** Like {@link #enroll}, for a coordinator. The result has its setup. */
+    public IssuedCertificate enrollCoordinator(String token, JoiningCoordinator coordinator, IdentityFiles files)
+            throws IOException, InterruptedException {
+        return enroll(token, EnrollRequest.newBuilder().setCoordinator(coordinator), files);
+    }
 
-private IssuedCertificate enroll(String token, EnrollRequest.Builder request, IdentityFiles files) throws IOException, InterruptedException {
-if (Files.exists(files.ca())
+    private IssuedCertificate enroll(String token, EnrollRequest.Builder request, IdentityFiles files)
+            throws IOException, InterruptedException {
+        if (Files.exists(files.ca())
                 && PemFiles.certificates(files.ca()).stream().noneMatch(authorities::contains)) {
             throw invalid(
                     files.ca() + " belongs to another installation of Rota and is never overwritten; move "
@@ -117,13 +120,12 @@ if (Files.exists(files.ca())
         ChannelCredentials verified = TlsChannelCredentials.newBuilder()
                 .trustManager(new ByteArrayInputStream(bundle.getBytes(StandardCharsets.US_ASCII)))
                 .build();
-        IssuedCertificate issued = LeaderCalls.call(
-                coordinators,
-                address -> open(address, verified),
-                channel -> {
-    if (request.hasCoordinator()) { request.getCoordinatorBuilder().setReached(channel.authority()); }
-    return stub(channel).enroll(request.build());
-});
+        IssuedCertificate issued = LeaderCalls.call(coordinators, address -> open(address, verified), channel -> {
+            if (request.hasCoordinator()) {
+                request.getCoordinatorBuilder().setReached(channel.authority());
+            }
+            return stub(channel).enroll(request.build());
+        });
         files.install(bundle, issued.getCertificate());
         Set<String> all = new LinkedHashSet<>(coordinators);
         all.addAll(issued.getCoordinatorsList());

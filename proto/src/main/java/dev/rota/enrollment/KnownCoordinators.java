@@ -12,11 +12,13 @@ import java.util.stream.Stream;
 /** The coordinators that an agent or operator tries: the configured ones, then those that the leader has announced. Thread-safe. */
 public final class KnownCoordinators {
     /** The response header with the addresses of all coordinators, separated by commas. Its value is empty if there is only one. */
-    public static final Metadata.Key<String> HEADER = Metadata.Key.of("rota-coordinators", Metadata.ASCII_STRING_MARSHALLER);
+    public static final Metadata.Key<String> HEADER =
+            Metadata.Key.of("rota-coordinators", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final String FILE = "learned-coordinators";
     private static final int MAX_LEARNED = 16;
-    private static final Pattern ADDRESS = Pattern.compile("(?:[A-Za-z0-9._-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):(\\d{1,5})");
+    private static final Pattern ADDRESS =
+            Pattern.compile("(?:[A-Za-z0-9._-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):(\\d{1,5})");
 
     private final List<String> configured;
     private final Path file;
@@ -42,19 +44,27 @@ public final class KnownCoordinators {
     }
 
     private static List<String> valid(List<String> addresses) {
-        return addresses.stream().filter(KnownCoordinators::isAddress).limit(MAX_LEARNED).toList();
+        return addresses.stream()
+                .filter(KnownCoordinators::isAddress)
+                .limit(MAX_LEARNED)
+                .toList();
     }
 
-    public List<String> all() { return Stream.concat(configured.stream(), learned.stream()).distinct().toList(); }
+    public List<String> all() {
+        return Stream.concat(configured.stream(), learned.stream()).distinct().toList();
+    }
 
-    public List<String> learned() { return learned; }
+    public List<String> learned() {
+        return learned;
+    }
 
     /** Replaces the learned addresses. They are used even if they cannot be stored. */
     public synchronized void learn(List<String> announced) throws IOException {
         List<String> next = valid(announced);
         if (!next.equals(learned)) {
             learned = next;
-            IdentityFiles.replace(file, next.stream().map(address -> address + "\n").collect(Collectors.joining()), "rw-r--r--");
+            IdentityFiles.replace(
+                    file, next.stream().map(address -> address + "\n").collect(Collectors.joining()), "rw-r--r--");
         }
     }
 }

@@ -5,5 +5,7 @@ public final class CopyFacts {
     private CopyFacts() {}
 
     /** The name of the fact that has the digest of a hop's backup, once that is in the repository. */
-    public static String copied(String hop) { return "backup.copied." + hop; }
+    public static String copied(String hop) {
+        return "backup.copied." + hop;
+    }
 }

@@ -122,10 +122,21 @@ public final class PlanSummary {
         String ofFullStop = composeService
                 ? "restore the backup and the old image"
                 : "hold for an operator: a full stop is never rolled back automatically";
-        if (OperationKind.BACKUP.label().equals(plan.getOperation()) && policy.getThen().startsWith("rollback")) {
- return retries + (!onlyFullStop ? "end the rollout" : plan.getBatchesList().stream().flatMap(batch -> batch.getLanesList().stream()).map(lane -> lane.getNode()).distinct().count() == 1 ? "start the product again, if the backup fails" : "hold for an operator, with the nodes stopped");
-}
-String then = onlyFullStop && policy.getThen().startsWith("rollback")
+        if (OperationKind.BACKUP.label().equals(plan.getOperation())
+                && policy.getThen().startsWith("rollback")) {
+            return retries
+                    + (!onlyFullStop
+                            ? "end the rollout"
+                            : plan.getBatchesList().stream()
+                                                    .flatMap(batch -> batch.getLanesList().stream())
+                                                    .map(lane -> lane.getNode())
+                                                    .distinct()
+                                                    .count()
+                                            == 1
+                                    ? "start the product again, if the backup fails"
+                                    : "hold for an operator, with the nodes stopped");
+        }
+        String then = onlyFullStop && policy.getThen().startsWith("rollback")
                 ? ofFullStop
                 : switch (policy.getThen()) {
                     case "rollback-node" -> "roll back the failed node and end the rollout";

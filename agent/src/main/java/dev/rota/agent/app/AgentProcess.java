@@ -1,8 +1,8 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.copy.CopyStore;
 import dev.rota.agent.action.account.AccountNames;
 import dev.rota.agent.config.Settings;
+import dev.rota.agent.copy.CopyStore;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.job.BackupStore;
@@ -55,7 +55,8 @@ final class AgentProcess {
                 instance(settings.data()));
         this.terms = new TermStore(settings.data());
         this.link = new CoordinatorLink(
-                identity, Wiring.coordinators(settings),
+                identity,
+                Wiring.coordinators(settings),
                 channels,
                 terms,
                 Executors.newSingleThreadScheduledExecutor(r -> Wiring.daemon(r, "link")),
@@ -69,7 +70,14 @@ final class AgentProcess {
                 subjects,
                 terms,
                 settings.limits().jobs(),
-                new BackupStore(contexts.places(), settings.keepBackups(), Optional.of(new CopyStore(settings.node(), contexts.observation(), settings.copies(), settings.tls().ca()))),
+                new BackupStore(
+                        contexts.places(),
+                        settings.keepBackups(),
+                        Optional.of(new CopyStore(
+                                settings.node(),
+                                contexts.observation(),
+                                settings.copies(),
+                                settings.tls().ca()))),
                 link);
     }
 

@@ -1,6 +1,6 @@
 package dev.rota.agent.app;
-import dev.rota.agent.copy.RestoreSetupCommand;
 
+import dev.rota.agent.copy.RestoreSetupCommand;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.enrollment.EnrollmentException;
 import dev.rota.input.CommandLines;
@@ -37,7 +37,8 @@ import picocli.CommandLine.Spec;
             ObserveCommand.class,
             ConfigurationCommand.class,
             TryCommand.class,
-            RehearseCommand.class, RestoreSetupCommand.class
+            RehearseCommand.class,
+            RestoreSetupCommand.class
         },
         mixinStandardHelpOptions = true,
         versionProvider = RotaAgent.Version.class)

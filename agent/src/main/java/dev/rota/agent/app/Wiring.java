@@ -1,6 +1,5 @@
 package dev.rota.agent.app;
 
-import dev.rota.enrollment.KnownCoordinators;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.config.Settings;
@@ -13,6 +12,7 @@ import dev.rota.agent.link.CertificateRenewal;
 import dev.rota.agent.link.TlsChannels;
 import dev.rota.contract.Recipe;
 import dev.rota.enrollment.IdentityFiles;
+import dev.rota.enrollment.KnownCoordinators;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -56,9 +56,11 @@ final class Wiring {
                 settings.tls().ca(), settings.tls().cert(), settings.tls().key());
     }
 
-    static KnownCoordinators coordinators(Settings settings) { return new KnownCoordinators(settings.coordinators(), settings.data()); }
+    static KnownCoordinators coordinators(Settings settings) {
+        return new KnownCoordinators(settings.coordinators(), settings.data());
+    }
 
-static TlsChannels channels(IdentityFiles files) {
+    static TlsChannels channels(IdentityFiles files) {
         return new TlsChannels(
                 files.ca().toFile(), files.certificate().toFile(), files.key().toFile());
     }

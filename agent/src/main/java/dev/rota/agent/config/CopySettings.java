@@ -1,7 +1,8 @@
 package dev.rota.agent.config;
 
-import java.util.List;
 import java.nio.file.Path;
+import java.util.List;
+
 /**
  * What the node itself contributes to the copies of its backups.
  *

@@ -38,7 +38,8 @@ public record Settings(
         BoundRecipe system,
         List<BoundRecipe> earlier,
         Limits limits,
-        int keepBackups, CopySettings copies,
+        int keepBackups,
+        CopySettings copies,
         RehearsalSettings rehearsal,
         Map<String, CommandDefinition> commands,
         List<String> warnings) {

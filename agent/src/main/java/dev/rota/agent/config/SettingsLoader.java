@@ -1,6 +1,5 @@
 package dev.rota.agent.config;
 
-import dev.rota.internal.restic.ResticSecrets;
 import dev.rota.agent.config.Settings.BoundRecipe;
 import dev.rota.agent.config.Settings.Limits;
 import dev.rota.agent.config.Settings.Tls;
@@ -15,6 +14,7 @@ import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.input.YamlFiles;
 import dev.rota.internal.CommandDefinition;
+import dev.rota.internal.restic.ResticSecrets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -98,7 +98,7 @@ public final class SettingsLoader {
         Limits limits = map.get("limits").map(SettingsLoader::limits).orElse(DEFAULT_LIMITS);
         int keepBackups = map.get("backups").map(SettingsLoader::keepBackups).orElse(DEFAULT_KEEP);
         CopySettings copies = copies(map, tls);
-RehearsalSettings rehearsal = rehearsal(map.get("rehearsal").map(YamlNode::map), tls);
+        RehearsalSettings rehearsal = rehearsal(map.get("rehearsal").map(YamlNode::map), tls);
         Map<String, CommandDefinition> commands =
                 map.get("commands").map(n -> commands(n, checks)).orElse(Map.of());
         Optional<Recipes> recipes = recipes(map, others);
@@ -147,7 +147,10 @@ RehearsalSettings rehearsal = rehearsal(map.get("rehearsal").map(YamlNode::map),
                 configured,
                 system.orElseThrow(),
                 List.copyOf(earlier),
-                limits, keepBackups, copies, rehearsal,
+                limits,
+                keepBackups,
+                copies,
+                rehearsal,
                 commands,
                 HostChecks.exposedSecrets(file, own.inlineSecrets(recipe.orElseThrow())));
     }
@@ -264,17 +267,27 @@ RehearsalSettings rehearsal = rehearsal(map.get("rehearsal").map(YamlNode::map),
     private static int keepBackups(YamlNode node) {
         YamlMap map = node.map();
         map.allowOnly("keep", "secrets", "include");
-return map.get("keep").map(n -> n.integer(1, MAX_KEEP)).orElse(DEFAULT_KEEP); }
+        return map.get("keep").map(n -> n.integer(1, MAX_KEEP)).orElse(DEFAULT_KEEP);
+    }
 
-private CopySettings copies(YamlMap root, Tls tls) {
-    Optional<YamlMap> backups = root.get("backups").filter(YamlNode::isMap).map(YamlNode::map);
-    List<Path> setup = new ArrayList<>(List.of(file.toAbsolutePath(), tls.ca(), tls.cert(), tls.key()));
-    root.get("recipes").filter(YamlNode::isScalar).map(this::path).ifPresent(setup::add);
-    root.get("parameters").filter(YamlNode::isMap).map(YamlNode::map).ifPresent(parameters -> parameters.keys().stream().map(parameters::require)
-        .filter(YamlNode::isMap).flatMap(value -> value.map().get("file").filter(YamlNode::isScalar).stream()).map(this::path).forEach(setup::add));
-    backups.flatMap(map -> map.get("include")).ifPresent(list -> setup.addAll(list.list(this::path)));
-    return new CopySettings(backups.flatMap(map -> map.get("secrets")).map(this::path).orElse(ResticSecrets.DEFAULT_FILE), List.copyOf(setup));
-}
+    private CopySettings copies(YamlMap root, Tls tls) {
+        Optional<YamlMap> backups = root.get("backups").filter(YamlNode::isMap).map(YamlNode::map);
+        List<Path> setup = new ArrayList<>(List.of(file.toAbsolutePath(), tls.ca(), tls.cert(), tls.key()));
+        root.get("recipes").filter(YamlNode::isScalar).map(this::path).ifPresent(setup::add);
+        root.get("parameters")
+                .filter(YamlNode::isMap)
+                .map(YamlNode::map)
+                .ifPresent(parameters -> parameters.keys().stream()
+                        .map(parameters::require)
+                        .filter(YamlNode::isMap)
+                        .flatMap(value -> value.map().get("file").filter(YamlNode::isScalar).stream())
+                        .map(this::path)
+                        .forEach(setup::add));
+        backups.flatMap(map -> map.get("include")).ifPresent(list -> setup.addAll(list.list(this::path)));
+        return new CopySettings(
+                backups.flatMap(map -> map.get("secrets")).map(this::path).orElse(ResticSecrets.DEFAULT_FILE),
+                List.copyOf(setup));
+    }
 
     private Optional<Recipes> recipes(YamlMap map, List<ConfigException> others) {
         Optional<Path> directory = map.get("recipes").map(this::path);

@@ -1,44 +1,45 @@
 package dev.rota.agent.copy;
 
 import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.agent.action.archive.ArchiveTrees;
-import java.util.ArrayList;
-import dev.rota.agent.action.archive.BackupVerifier;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import java.util.function.Consumer;
-import dev.rota.agent.config.CopySettings;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Deadline;
-import dev.rota.agent.file.DiskSpace;
-import dev.rota.agent.file.DurableFiles;
-import java.time.Duration;
-import dev.rota.agent.file.FileTrees;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.rota.net.PemFiles;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.ProgressMeter;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.archive.ArchiveTrees;
+import dev.rota.agent.action.archive.BackupVerifier;
+import dev.rota.agent.config.CopySettings;
+import dev.rota.agent.file.DiskSpace;
+import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.FileTrees;
 import dev.rota.internal.restic.Restic;
 import dev.rota.internal.restic.ResticSecrets;
-import dev.rota.agent.action.api.StepContext;
-import java.nio.file.attribute.PosixFilePermissions;
 import dev.rota.internal.restic.Snapshot;
+import dev.rota.net.PemFiles;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupCopy;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.CopyOrder;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** This node's copies in a restic repository. One step at a time may copy or fetch; lists can be made beside it. */
 public final class CopyStore {
     /** The coordinator waits a little longer. */
     private static final Duration FOR_LISTS = Duration.ofSeconds(20);
+
     private static final Duration FOR_STEPS = Duration.ofMinutes(1);
     private static final int MAX_LISTED = 200;
     private static final int MAX_PROBLEM = 500;
@@ -62,7 +63,10 @@ public final class CopyStore {
 
     /** The digests of the backups that the repository had when it was last listed. */
     public static List<String> known(DataLayout places) throws IOException {
-        return DurableFiles.readText(places.copies().resolve(DIGESTS)).orElse("").lines().toList();
+        return DurableFiles.readText(places.copies().resolve(DIGESTS))
+                .orElse("")
+                .lines()
+                .toList();
     }
 
     /** Adds the copies to a list of backups, or why they are unknown. */
@@ -72,18 +76,25 @@ public final class CopyStore {
                 Files.deleteIfExists(directory.resolve(DIGESTS));
                 return;
             }
-            list.setCopyFailure(shortened(DurableFiles.readText(directory.resolve(FAILURE)).orElse("")));
-            copies(restic(repository), FOR_LISTS).stream().map(Copy::described).limit(MAX_LISTED).forEach(list::addCopies);
+            list.setCopyFailure(
+                    shortened(DurableFiles.readText(directory.resolve(FAILURE)).orElse("")));
+            copies(restic(repository), FOR_LISTS).stream()
+                    .map(Copy::described)
+                    .limit(MAX_LISTED)
+                    .forEach(list::addCopies);
         } catch (IOException e) {
             list.setRepositoryProblem(shortened(String.valueOf(e.getMessage())));
         }
     }
 
     /** Fails unless the repository can be read. */
-    public void test(String repository) throws IOException, InterruptedException { var unused = copies(restic(repository), FOR_STEPS); }
+    public void test(String repository) throws IOException, InterruptedException {
+        var unused = copies(restic(repository), FOR_STEPS);
+    }
 
     /** Records the setup as it is before a rollout changes it. Returns the paths that were left out for their size. */
-    public List<Path> captureSetup(StepContext step, String rollout, Deadline deadline) throws IOException, InterruptedException {
+    public List<Path> captureSetup(StepContext step, String rollout, Deadline deadline)
+            throws IOException, InterruptedException {
         Path partial = fresh("setups.partial");
         List<Path> omitted = NodeSetup.capture(step, settings.setup(), partial.resolve(rollout), deadline);
         // The setup of an earlier rollout whose copy has failed is of another time, and is given up.
@@ -93,25 +104,35 @@ public final class CopyStore {
     }
 
     /** Copies those of the backups that the repository lacks. */
-    public void copy(CopyOrder order, List<Backup> backups, Progress progress, Consumer<String> output) throws ActionFailure, IOException, InterruptedException {
+    public void copy(CopyOrder order, List<Backup> backups, Progress progress, Consumer<String> output)
+            throws ActionFailure, IOException, InterruptedException {
         Restic restic = restic(order.getRepository());
         List<Copy> present = copies(restic, FOR_STEPS);
         // restic also keeps the snapshot of a run that has failed to read a file.
-        List<String> complete = new ArrayList<>(DurableFiles.readText(directory.resolve(COPIED)).orElse("").lines().toList());
+        List<String> complete = new ArrayList<>(DurableFiles.readText(directory.resolve(COPIED))
+                .orElse("")
+                .lines()
+                .toList());
         complete.retainAll(present.stream().map(copy -> copy.snapshot().id()).toList());
         for (Backup backup : backups) {
-            if (present.stream().noneMatch(copy -> copy.holds(backup.getSha256()) && complete.contains(copy.snapshot().id()))) {
+            if (present.stream()
+                    .noneMatch(copy -> copy.holds(backup.getSha256())
+                            && complete.contains(copy.snapshot().id()))) {
                 Restic.Saved saved = copy(restic, backup, order.getHopsOrThrow(backup.getHop()), progress);
                 complete.add(saved.id());
                 DurableFiles.write(directory.resolve(COPIED), String.join("\n", complete));
-                output.accept("copied backup " + backup.getHop() + " as snapshot " + Snapshot.shortId(saved.id()) + "; " + saved.addedBytes() + " bytes were new\n");
+                output.accept("copied backup " + backup.getHop() + " as snapshot " + Snapshot.shortId(saved.id()) + "; "
+                        + saved.addedBytes() + " bytes were new\n");
             }
         }
     }
 
-    private Restic.Saved copy(Restic restic, Backup backup, String holder, Progress progress) throws ActionFailure, IOException, InterruptedException {
+    private Restic.Saved copy(Restic restic, Backup backup, String holder, Progress progress)
+            throws ActionFailure, IOException, InterruptedException {
         Path source = context.places().backup(backup.getHop(), backup.getNode());
-        if (!BackupVerifier.archives(source).containsKey(backup.getSha256())) { throw new IOException("its archive is not in " + source); }
+        if (!BackupVerifier.archives(source).containsKey(backup.getSha256())) {
+            throw new IOException("its archive is not in " + source);
+        }
         Path tree = fresh("outgoing");
         try {
             trees(progress).unpack(source, tree);
@@ -123,8 +144,16 @@ public final class CopyStore {
                 tags.put(CopyTags.SETUP, "yes");
             }
             Content content = Content.of(tree);
-            tags.putAll(Map.of(Restic.INSTALLATION, installation(), CopyTags.RECIPE, context.recipe().name(), CopyTags.CONTENT, content.tag()));
-            try (ProgressMeter meter = progress.start("copying " + backup.getHop(), content.bytes())) { return restic.backup(tree, tags, meter::add); }
+            tags.putAll(Map.of(
+                    Restic.INSTALLATION,
+                    installation(),
+                    CopyTags.RECIPE,
+                    context.recipe().name(),
+                    CopyTags.CONTENT,
+                    content.tag()));
+            try (ProgressMeter meter = progress.start("copying " + backup.getHop(), content.bytes())) {
+                return restic.backup(tree, tags, meter::add);
+            }
         } finally {
             FileTrees.delete(tree);
         }
@@ -137,10 +166,18 @@ public final class CopyStore {
      */
     public void forgetOld(CopyOrder order, Collection<String> neededRollouts) throws IOException, InterruptedException {
         Restic restic = restic(order.getRepository());
-        List<Copy> own = copies(restic, FOR_STEPS).stream().filter(copy -> !copy.described().getForeign()).toList();
-        List<Snapshot> old = own.stream().skip(order.getKeep() == 0 ? own.size() : order.getKeep())
-            .filter(copy -> !neededRollouts.contains(copy.described().getBackup().getRollout())).map(Copy::snapshot).toList();
-        if (!old.isEmpty() && restic.forget(old) && copies(restic, FOR_STEPS).stream().map(Copy::snapshot).anyMatch(old::contains)) {
+        List<Copy> own = copies(restic, FOR_STEPS).stream()
+                .filter(copy -> !copy.described().getForeign())
+                .toList();
+        List<Snapshot> old = own.stream()
+                .skip(order.getKeep() == 0 ? own.size() : order.getKeep())
+                .filter(copy ->
+                        !neededRollouts.contains(copy.described().getBackup().getRollout()))
+                .map(Copy::snapshot)
+                .toList();
+        if (!old.isEmpty()
+                && restic.forget(old)
+                && copies(restic, FOR_STEPS).stream().map(Copy::snapshot).anyMatch(old::contains)) {
             throw new IOException(order.getRepository() + " has kept them");
         }
     }
@@ -156,10 +193,15 @@ public final class CopyStore {
     }
 
     /** Makes a backup's directory from its copy, and returns the backup's description. Empty if the repository has no such copy. */
-    public Optional<Backup> fetch(String repository, String sha256, Path target, Progress progress) throws ActionFailure, IOException, InterruptedException {
+    public Optional<Backup> fetch(String repository, String sha256, Path target, Progress progress)
+            throws ActionFailure, IOException, InterruptedException {
         Restic restic = restic(repository);
-        Optional<Copy> copy = copies(restic, FOR_STEPS).stream().filter(candidate -> candidate.holds(sha256)).findFirst();
-        if (copy.isEmpty()) { return Optional.empty(); }
+        Optional<Copy> copy = copies(restic, FOR_STEPS).stream()
+                .filter(candidate -> candidate.holds(sha256))
+                .findFirst();
+        if (copy.isEmpty()) {
+            return Optional.empty();
+        }
         Snapshot snapshot = copy.get().snapshot();
         Path tree = fresh("incoming");
         try {
@@ -178,7 +220,9 @@ public final class CopyStore {
     }
 
     private record Copy(Snapshot snapshot, BackupCopy described) {
-        boolean holds(String sha256) { return described.getBackup().getSha256().equals(sha256); }
+        boolean holds(String sha256) {
+            return described.getBackup().getSha256().equals(sha256);
+        }
     }
 
     private record Content(long entries, long bytes) {
@@ -192,20 +236,34 @@ public final class CopyStore {
             return new Content(totals[0], totals[1]);
         }
 
-        static long bytesIn(String tag) { return tag.matches("\\d+/\\d{1,18}") ? Long.parseLong(tag.substring(tag.indexOf('/') + 1)) : 0; }
+        static long bytesIn(String tag) {
+            return tag.matches("\\d+/\\d{1,18}") ? Long.parseLong(tag.substring(tag.indexOf('/') + 1)) : 0;
+        }
 
-        String tag() { return entries + "/" + bytes; }
+        String tag() {
+            return entries + "/" + bytes;
+        }
     }
 
     /** The copies of this node and its recipe, by the time of their backups, newest first. */
     private List<Copy> copies(Restic restic, Duration limit) throws IOException, InterruptedException {
         String installation = installation();
         List<Copy> copies = restic.snapshots(CopyTags.NODE, node, limit).stream()
-            .filter(snapshot -> snapshot.tag(CopyTags.RECIPE).equals(context.recipe().name()))
-            .flatMap(snapshot -> CopyTags.read(snapshot, installation).map(described -> new Copy(snapshot, described)).stream())
-            .sorted(Comparator.comparing((Copy copy) -> Instant.parse(copy.snapshot().tag("made"))).reversed()).toList();
+                .filter(snapshot ->
+                        snapshot.tag(CopyTags.RECIPE).equals(context.recipe().name()))
+                .flatMap(snapshot ->
+                        CopyTags.read(snapshot, installation).map(described -> new Copy(snapshot, described)).stream())
+                .sorted(Comparator.comparing(
+                                (Copy copy) -> Instant.parse(copy.snapshot().tag("made")))
+                        .reversed())
+                .toList();
         synchronized (this) {
-            DurableFiles.write(directory.resolve(DIGESTS), copies.stream().limit(MAX_LISTED).map(copy -> copy.described().getBackup().getSha256() + "\n").collect(Collectors.joining()));
+            DurableFiles.write(
+                    directory.resolve(DIGESTS),
+                    copies.stream()
+                            .limit(MAX_LISTED)
+                            .map(copy -> copy.described().getBackup().getSha256() + "\n")
+                            .collect(Collectors.joining()));
         }
         return copies;
     }
@@ -215,9 +273,13 @@ public final class CopyStore {
         return new Restic(repository, ResticSecrets.read(settings.secrets()), Optional.of(directory.resolve("cache")));
     }
 
-    private String installation() throws IOException { return Restic.installation(PemFiles.certificates(ca)); }
+    private String installation() throws IOException {
+        return Restic.installation(PemFiles.certificates(ca));
+    }
 
-    private ArchiveTrees trees(Progress progress) { return new ArchiveTrees(context.places().data(), context.diskFloorBytes(), progress); }
+    private ArchiveTrees trees(Progress progress) {
+        return new ArchiveTrees(context.places().data(), context.diskFloorBytes(), progress);
+    }
 
     private Path fresh(String name) throws IOException {
         DurableFiles.directories(directory, PosixFilePermissions.fromString("rwx------"));
@@ -225,5 +287,7 @@ public final class CopyStore {
         return Files.createDirectory(directory.resolve(name));
     }
 
-    private static String shortened(String problem) { return problem.substring(0, Math.min(problem.length(), MAX_PROBLEM)); }
+    private static String shortened(String problem) {
+        return problem.substring(0, Math.min(problem.length(), MAX_PROBLEM));
+    }
 }

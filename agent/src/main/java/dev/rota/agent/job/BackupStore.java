@@ -1,7 +1,5 @@
 package dev.rota.agent.job;
-import dev.rota.wire.agent.v1.ListBackups;
 
-import dev.rota.agent.copy.CopyStore;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
@@ -10,6 +8,7 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.archive.BackupVerifier;
 import dev.rota.agent.action.archive.Bulk;
 import dev.rota.agent.action.archive.RestoreLayout;
+import dev.rota.agent.copy.CopyStore;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobId;
@@ -21,6 +20,7 @@ import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupInventory;
 import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.ListBackups;
 import dev.rota.wire.agent.v1.Mount;
 import dev.rota.wire.agent.v1.RunStep;
 import java.io.IOException;
@@ -72,27 +72,31 @@ public final class BackupStore {
     private final BackupVerifier verifier;
     private final ReplacedDataStore replaced;
     private final int keep;
-private final Optional<CopyStore> copies;
+    private final Optional<CopyStore> copies;
 
     /**
      * Opens the backups below the agent's data directory.
      *
      * @param keep the number of hops whose backups are kept, at least 1
      */
-    public BackupStore(DataLayout places, int keep) { this(places, keep, Optional.empty()); }
+    public BackupStore(DataLayout places, int keep) {
+        this(places, keep, Optional.empty());
+    }
 
-/** The same, for an agent that can copy its backups to a repository. */
-public BackupStore(DataLayout places, int keep, Optional<CopyStore> copies) {
-this.copies = copies;
+    /** The same, for an agent that can copy its backups to a repository. */
+    public BackupStore(DataLayout places, int keep, Optional<CopyStore> copies) {
+        this.copies = copies;
         this.places = places;
         this.verifier = new BackupVerifier(places.data());
         this.replaced = new ReplacedDataStore(places);
         this.keep = keep;
     }
 
-    public Optional<CopyStore> copies() { return copies; }
+    public Optional<CopyStore> copies() {
+        return copies;
+    }
 
-ReplacedDataStore replaced() {
+    ReplacedDataStore replaced() {
         return replaced;
     }
 
@@ -101,7 +105,11 @@ ReplacedDataStore replaced() {
         List<Mount.Builder> mounts = current.stream().map(Mount::toBuilder).toList();
         List<String> archives = new ArrayList<>();
         List<String> damaged = new ArrayList<>();
-try { CopyStore.known(places).forEach(sha256 -> archives.add("*/" + sha256)); } catch (IOException e) { LOG.warn("the list of copies cannot be read: {}", e.toString()); }
+        try {
+            CopyStore.known(places).forEach(sha256 -> archives.add("*/" + sha256));
+        } catch (IOException e) {
+            LOG.warn("the list of copies cannot be read: {}", e.toString());
+        }
         try (DirectoryStream<Path> hops = Files.newDirectoryStream(places.backups(), Files::isDirectory)) {
             for (Path hop : hops) {
                 if (knownToBeDamaged(hop.resolve(node))) {
@@ -120,7 +128,9 @@ try { CopyStore.known(places).forEach(sha256 -> archives.add("*/" + sha256)); } 
                                 .forEach(mount -> mount.addAllMissingFrom(digests)));
             }
         } catch (IOException | DirectoryIteratorException e) {
-            return BackupInventory.newBuilder().addAllArchives(archives.stream().limit(MAX_INVENTORY).toList()).addAllMounts(current)
+            return BackupInventory.newBuilder()
+                    .addAllArchives(archives.stream().limit(MAX_INVENTORY).toList())
+                    .addAllMounts(current)
                     .setComplete(Files.notExists(places.backups()))
                     .build();
         }
@@ -190,30 +200,52 @@ try { CopyStore.known(places).forEach(sha256 -> archives.add("*/" + sha256)); } 
      */
     SortedMap<String, String> verified(RunStep order, Progress progress)
             throws IOException, ActionFailure, InterruptedException {
-        for (Map.Entry<String, String> later : order.getLaterBackupsMap().entrySet()) { verifiedOrFetched(order, later.getKey(), later.getValue(), progress); }
-return order.getBackupSha256().isEmpty() ? new TreeMap<>() : verifiedOrFetched(order, order.getBackupHop(), order.getBackupSha256(), progress); }
-
-private SortedMap<String, String> verifiedOrFetched(RunStep order, String hop, String sha256, Progress progress) throws IOException, ActionFailure, InterruptedException {
-    Path directory = places.backup(JobId.hop(hop), order.getId().getNode());
-    try {
-        return verified(directory, sha256, progress);
-    } catch (ActionFailure local) {
-        if (!DAMAGE.contains(local.code()) || !order.hasCopy() || copies.isEmpty()) { throw local; }
-        Backup original;
-        try {
-            original = copies.get().fetch(order.getCopy().getRepository(), sha256, directory, progress).orElseThrow(() -> local);
-        } catch (IOException e) {
-            if (Thread.currentThread().isInterrupted()) { throw e; }
-            throw new ActionFailure(StepCode.COPY_FAILED, "backup " + hop + " is not intact on the node, and its copy cannot be fetched: " + e.getMessage());
+        for (Map.Entry<String, String> later : order.getLaterBackupsMap().entrySet()) {
+            verifiedOrFetched(order, later.getKey(), later.getValue(), progress);
         }
-        SortedMap<String, String> facts = verifier.verify(directory, sha256, progress);
-        synchronized (this) {
-            DurableFiles.write(recordOf(directory), original.toBuilder().setHop(hop).setRollout(hop.substring(0, Math.max(0, hop.lastIndexOf('.'))))
-                .setPath(facts.getOrDefault("backup.path", "")).setSizeBytes(number(facts, BackupResult.BYTES)).build().toByteArray());
-        }
-        return facts;
+        return order.getBackupSha256().isEmpty()
+                ? new TreeMap<>()
+                : verifiedOrFetched(order, order.getBackupHop(), order.getBackupSha256(), progress);
     }
-}
+
+    private SortedMap<String, String> verifiedOrFetched(RunStep order, String hop, String sha256, Progress progress)
+            throws IOException, ActionFailure, InterruptedException {
+        Path directory = places.backup(JobId.hop(hop), order.getId().getNode());
+        try {
+            return verified(directory, sha256, progress);
+        } catch (ActionFailure local) {
+            if (!DAMAGE.contains(local.code()) || !order.hasCopy() || copies.isEmpty()) {
+                throw local;
+            }
+            Backup original;
+            try {
+                original = copies.get()
+                        .fetch(order.getCopy().getRepository(), sha256, directory, progress)
+                        .orElseThrow(() -> local);
+            } catch (IOException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                throw new ActionFailure(
+                        StepCode.COPY_FAILED,
+                        "backup " + hop + " is not intact on the node, and its copy cannot be fetched: "
+                                + e.getMessage());
+            }
+            SortedMap<String, String> facts = verifier.verify(directory, sha256, progress);
+            synchronized (this) {
+                DurableFiles.write(
+                        recordOf(directory),
+                        original.toBuilder()
+                                .setHop(hop)
+                                .setRollout(hop.substring(0, Math.max(0, hop.lastIndexOf('.'))))
+                                .setPath(facts.getOrDefault("backup.path", ""))
+                                .setSizeBytes(number(facts, BackupResult.BYTES))
+                                .build()
+                                .toByteArray());
+            }
+            return facts;
+        }
+    }
 
     private SortedMap<String, String> verified(Path directory, String sha256, Progress progress)
             throws IOException, ActionFailure, InterruptedException {
@@ -256,17 +288,21 @@ private SortedMap<String, String> verifiedOrFetched(RunStep order, String hop, S
      */
     Map<String, String> done(RunStep order, Phase phase, Map<String, String> facts, Instant now) throws IOException {
         Map<String, String> replacedData = Map.of();
-if (phase == Phase.BACKUP && !facts.getOrDefault(BackupResult.SHA256, "").isEmpty()) {
-    Backup made = record(order, facts, now);
-    replacedData = made.hasKeepUntil() ? ReplacedDataStore.facts(List.of(made), List.of()) : Map.of();
-}
-if (order.getPruneBackups()) { FileTrees.delete(places.precopy()); }
-if (phase == Phase.CLEANUP || order.getPruneBackups()) {
-    Set<String> needed = new TreeSet<>(order.getKeepBackupsList());
-    needed.add(order.getId().getRolloutId());
-    prune(needed, now);
-}
-return replacedData; }
+        if (phase == Phase.BACKUP
+                && !facts.getOrDefault(BackupResult.SHA256, "").isEmpty()) {
+            Backup made = record(order, facts, now);
+            replacedData = made.hasKeepUntil() ? ReplacedDataStore.facts(List.of(made), List.of()) : Map.of();
+        }
+        if (order.getPruneBackups()) {
+            FileTrees.delete(places.precopy());
+        }
+        if (phase == Phase.CLEANUP || order.getPruneBackups()) {
+            Set<String> needed = new TreeSet<>(order.getKeepBackupsList());
+            needed.add(order.getId().getRolloutId());
+            prune(needed, now);
+        }
+        return replacedData;
+    }
 
     private synchronized Backup record(RunStep order, Map<String, String> facts, Instant now) throws IOException {
         Backup made = Backup.newBuilder()
@@ -398,10 +434,12 @@ return replacedData; }
         }
     }
 
-/** The backups on the node, and its copies in the repository that the request names. */
-public BackupList list(ListBackups request) throws InterruptedException {
-    BackupList.Builder all = list(request.getRequestId()).toBuilder();
-    if (copies.isPresent()) { copies.get().list(request.getRepository(), all); }
-    return all.build();
-}
+    /** The backups on the node, and its copies in the repository that the request names. */
+    public BackupList list(ListBackups request) throws InterruptedException {
+        BackupList.Builder all = list(request.getRequestId()).toBuilder();
+        if (copies.isPresent()) {
+            copies.get().list(request.getRepository(), all);
+        }
+        return all.build();
+    }
 }

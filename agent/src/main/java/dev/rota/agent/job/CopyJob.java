@@ -2,39 +2,40 @@ package dev.rota.agent.job;
 
 import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.agent.copy.CopyStore;
 import dev.rota.agent.action.api.Deadline;
-import java.time.Duration;
-import java.io.IOException;
+import dev.rota.agent.action.api.Progress;
+import dev.rota.agent.copy.CopyStore;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.step.JobState;
-import java.util.List;
-import java.util.Map;
-import dev.rota.internal.NoticeFacts;
-import java.util.Objects;
-import java.nio.file.Path;
-import dev.rota.contract.Phase;
-import dev.rota.agent.action.api.Progress;
-import dev.rota.contract.StepCode;
 import dev.rota.agent.step.StepMeasurements;
-import java.util.stream.Stream;
 import dev.rota.agent.step.Verdict;
+import dev.rota.contract.Phase;
+import dev.rota.contract.StepCode;
 import dev.rota.internal.CopyFacts;
+import dev.rota.internal.NoticeFacts;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.CopyOrder;
 import dev.rota.wire.agent.v1.RunStep;
+import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
 /**
  * Runs the phases {@code prepare-copy} and {@code copy}. Both change nothing of the product, so they begin again after a restart of
  * the agent, and an abort ends them at once.
  */
-record CopyJob(JobDirectory directory, RunStep order, ContextFactory contexts, BackupStore backups, JobReporter reporter) {
+record CopyJob(
+        JobDirectory directory, RunStep order, ContextFactory contexts, BackupStore backups, JobReporter reporter) {
     private static final String NOTICE = NoticeFacts.PREFIX + "copy";
 
     JobState.Finished run(Phase phase) throws IOException, InterruptedException {
@@ -44,24 +45,41 @@ record CopyJob(JobDirectory directory, RunStep order, ContextFactory contexts, B
         Map<String, String> facts = new ConcurrentSkipListMap<>();
         Verdict verdict;
         try {
-            if (order.hasCopy()) { supervise(phase, facts); }
+            if (order.hasCopy()) {
+                supervise(phase, facts);
+            }
             verdict = Verdict.done(reporter.output());
         } catch (ActionFailure e) {
-            String subject = contexts.node() + (phase == Phase.COPY ? ": the backup was not copied off the host: " : ": the copy of the backup could not be prepared: ");
-            if (phase == Phase.COPY) { store().recordFailure(e.message()); }
+            String subject = contexts.node()
+                    + (phase == Phase.COPY
+                            ? ": the backup was not copied off the host: "
+                            : ": the copy of the backup could not be prepared: ");
+            if (phase == Phase.COPY) {
+                store().recordFailure(e.message());
+            }
             boolean fails = order.getCopy().getRequired() || e.code() == StepCode.ABORTED;
             verdict = fails ? Verdict.failed(e.code(), e.message(), title, "") : Verdict.done(e.message());
             facts.put(NoticeFacts.PREFIX + phase.label() + "-failed", subject + e.message());
         }
         reporter.flush();
         // The time is that of restic and of the network, and so not Rota's own.
-        return new JobState.Finished(verdict, ledger.withWork(Duration.between(ledger.startedAt(), contexts.clock().instant()).toMillis(), facts));
+        return new JobState.Finished(
+                verdict,
+                ledger.withWork(
+                        Duration.between(ledger.startedAt(), contexts.clock().instant())
+                                .toMillis(),
+                        facts));
     }
 
     private void supervise(Phase phase, Map<String, String> facts) throws ActionFailure, InterruptedException {
-        Deadline deadline = Deadline.in(Duration.ofMillis(Integer.toUnsignedLong(order.getTimeoutMs())), contexts.clock());
+        Deadline deadline =
+                Deadline.in(Duration.ofMillis(Integer.toUnsignedLong(order.getTimeoutMs())), contexts.clock());
         FutureTask<Void> work = new FutureTask<>(() -> {
-            if (phase == Phase.COPY) { copy(facts); } else { prepare(deadline, facts); }
+            if (phase == Phase.COPY) {
+                copy(facts);
+            } else {
+                prepare(deadline, facts);
+            }
             return null;
         });
         Thread worker = new Thread(work, "copy");
@@ -69,12 +87,22 @@ record CopyJob(JobDirectory directory, RunStep order, ContextFactory contexts, B
         worker.start();
         try {
             while (!finishes(work)) {
-                if (new AbortMark(directory.path()).isSet()) { throw new ActionFailure(StepCode.ABORTED, "the abort ended it"); }
-                if (deadline.passed()) { throw new ActionFailure(StepCode.COPY_FAILED, "it did not finish in time"); }
+                if (new AbortMark(directory.path()).isSet()) {
+                    throw new ActionFailure(StepCode.ABORTED, "the abort ended it");
+                }
+                if (deadline.passed()) {
+                    throw new ActionFailure(StepCode.COPY_FAILED, "it did not finish in time");
+                }
             }
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new ActionFailure(StepCode.COPY_FAILED, cause instanceof ActionFailure failure ? failure.message() : cause instanceof FileSystemException ? cause.toString() : String.valueOf(cause.getMessage()));
+            throw new ActionFailure(
+                    StepCode.COPY_FAILED,
+                    cause instanceof ActionFailure failure
+                            ? failure.message()
+                            : cause instanceof FileSystemException
+                                    ? cause.toString()
+                                    : String.valueOf(cause.getMessage()));
         } finally {
             worker.interrupt();
             worker.join();
@@ -91,8 +119,11 @@ record CopyJob(JobDirectory directory, RunStep order, ContextFactory contexts, B
     }
 
     private void prepare(Deadline deadline, Map<String, String> facts) throws IOException, InterruptedException {
-        if (order.getCopy().getRequired()) { store().test(order.getCopy().getRepository()); }
-        for (Path omitted : store().captureSetup(contexts.step(order), order.getId().getRolloutId(), deadline)) {
+        if (order.getCopy().getRequired()) {
+            store().test(order.getCopy().getRepository());
+        }
+        for (Path omitted :
+                store().captureSetup(contexts.step(order), order.getId().getRolloutId(), deadline)) {
             say("the copy will not have " + omitted + ", which is read-only and large\n");
         }
     }
@@ -102,17 +133,29 @@ record CopyJob(JobDirectory directory, RunStep order, ContextFactory contexts, B
         String rollout = order.getId().getRolloutId();
         // An earlier backup that was damaged or removed must not keep this rollout's from being copied.
         List<Backup> wanted = backups.list(0).getBackupsList().stream()
-            .filter(backup -> copy.containsHops(backup.getHop()) && (backup.getRollout().equals(rollout) || backup.getProblem().isEmpty())).toList();
+                .filter(backup -> copy.containsHops(backup.getHop())
+                        && (backup.getRollout().equals(rollout)
+                                || backup.getProblem().isEmpty()))
+                .toList();
         for (String hop : copy.getHopsMap().keySet()) {
-            if (hop.startsWith(rollout + ".") && wanted.stream().noneMatch(backup -> backup.getHop().equals(hop))) { throw new IOException("backup " + hop + " is no longer on the node"); }
+            if (hop.startsWith(rollout + ".")
+                    && wanted.stream().noneMatch(backup -> backup.getHop().equals(hop))) {
+                throw new IOException("backup " + hop + " is no longer on the node");
+            }
         }
         store().copy(copy, wanted, new Progress(contexts.clock(), reporter::transfer), this::say);
         store().recordFailure("");
         wanted.forEach(backup -> facts.put(CopyFacts.copied(backup.getHop()), backup.getSha256()));
         try {
-            store().forgetOld(copy, Stream.concat(order.getKeepBackupsList().stream(), Stream.of(rollout)).toList());
+            store().forgetOld(
+                            copy,
+                            Stream.concat(order.getKeepBackupsList().stream(), Stream.of(rollout))
+                                    .toList());
         } catch (IOException e) {
-            facts.put(NOTICE, contexts.node() + ": the backup was copied, but old copies were not removed: " + e.getMessage() + "; for an append-only repository, set 'keep: all'");
+            facts.put(
+                    NOTICE,
+                    contexts.node() + ": the backup was copied, but old copies were not removed: " + e.getMessage()
+                            + "; for an append-only repository, set 'keep: all'");
         }
     }
 
@@ -121,5 +164,7 @@ record CopyJob(JobDirectory directory, RunStep order, ContextFactory contexts, B
         reporter.keep(line);
     }
 
-    private CopyStore store() throws IOException { return backups.copies().orElseThrow(() -> new IOException("this agent cannot copy backups")); }
+    private CopyStore store() throws IOException {
+        return backups.copies().orElseThrow(() -> new IOException("this agent cannot copy backups"));
+    }
 }

@@ -248,7 +248,10 @@ public final class JobManager implements AutoCloseable {
             return Optional.empty();
         }
         Optional<Verdict> refusal = id.phase().runsCommand()
-                ? CommandJob.refusal(order, subjects.commands()) : id.phase().copies() ? Optional.empty() : new StepValidator(subjects.of(order.getRecipe(), order.getRecipeDigest())).refusal(id, order);
+                ? CommandJob.refusal(order, subjects.commands())
+                : id.phase().copies()
+                        ? Optional.empty()
+                        : new StepValidator(subjects.of(order.getRecipe(), order.getRecipeDigest())).refusal(id, order);
         if (refusal.isEmpty()) {
             refusal = inProgress(id);
         }
@@ -349,8 +352,10 @@ public final class JobManager implements AutoCloseable {
             ContextFactory timed = about.with(directory.clock(contexts.clock().instant()));
             return new CommandJob(directory, order, timed, actions, reporter).run(id.phase(), subjects.commands());
         }
-        if (id.phase().copies()) { return new CopyJob(directory, order, about, backups, reporter).run(id.phase()); }
-Recipe recipe = about.recipe();
+        if (id.phase().copies()) {
+            return new CopyJob(directory, order, about, backups, reporter).run(id.phase());
+        }
+        Recipe recipe = about.recipe();
         Optional<Recipe.PhaseSpec> found = ContextFactory.phase(recipe, id, order);
         if (found.isEmpty() || !order.getRecipeDigest().equals(recipe.digest())) {
             StepMeasurements ledger = StepMeasurements.begin(contexts.clock().instant());

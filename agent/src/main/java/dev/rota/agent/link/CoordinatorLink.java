@@ -1,7 +1,5 @@
 package dev.rota.agent.link;
-import dev.rota.wire.agent.v1.CoordinatorAddresses;
 
-import dev.rota.enrollment.KnownCoordinators;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.configuration.ConfigurationMonitor;
@@ -11,7 +9,9 @@ import dev.rota.agent.job.JobListener;
 import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
+import dev.rota.enrollment.KnownCoordinators;
 import dev.rota.wire.agent.v1.AgentMessage;
+import dev.rota.wire.agent.v1.CoordinatorAddresses;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
@@ -62,8 +62,8 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     private final TermStore terms;
     private final ScheduledExecutorService thread;
     private final KnownCoordinators coordinators;
-private final CoordinatorSelector route;
-private final FailoverProbe failover;
+    private final CoordinatorSelector route;
+    private final FailoverProbe failover;
     private final SilenceTimeout patience = new SilenceTimeout(System::nanoTime);
     private final RejectionLog refusals;
     private final CoordinatorArtifacts artifacts = new CoordinatorArtifacts();
@@ -91,7 +91,8 @@ private final FailoverProbe failover;
      * @param thread a single thread that belongs to this link
      */
     public CoordinatorLink(
-            AgentIdentity identity, KnownCoordinators coordinators,
+            AgentIdentity identity,
+            KnownCoordinators coordinators,
             ChannelFactory channels,
             TermStore terms,
             ScheduledExecutorService thread,
@@ -102,8 +103,8 @@ private final FailoverProbe failover;
         this.thread = thread;
         this.route = new CoordinatorSelector(coordinators, new Backoff(random));
         this.refusals = new RejectionLog(identity.node(), coordinators.all().size(), System::nanoTime);
-this.coordinators = coordinators;
-this.failover = new FailoverProbe(coordinators, channels, System::nanoTime);
+        this.coordinators = coordinators;
+        this.failover = new FailoverProbe(coordinators, channels, System::nanoTime);
     }
 
     public boolean connected() {
@@ -225,7 +226,9 @@ this.failover = new FailoverProbe(coordinators, channels, System::nanoTime);
                 .setInstance(identity.instance());
         if (jobs != null) {
             hello.addAllRecipeRevisions(jobs.subjects().digests());
-            hello.addAllOpenSteps(jobs.open()).setHistory(jobs.history()).setCopiesBackups(jobs.backups().copies().isPresent());
+            hello.addAllOpenSteps(jobs.open())
+                    .setHistory(jobs.history())
+                    .setCopiesBackups(jobs.backups().copies().isPresent());
             jobs.subjects()
                     .commands()
                     .forEach((name, command) -> hello.addCommandsBuilder()
@@ -308,7 +311,7 @@ this.failover = new FailoverProbe(coordinators, channels, System::nanoTime);
             case REHEARSE -> copies.rehearse(message.getRehearse());
             case CANCEL_REHEARSAL -> copies.cancel(message.getCancelRehearsal());
             case COORDINATORS -> learn(message.getCoordinators());
-case END_WAIT -> steps.endWait(message.getEndWait());
+            case END_WAIT -> steps.endWait(message.getEndWait());
             case PREFETCH -> steps.prefetch(message.getPrefetch());
             case RESULT_ACK -> steps.acknowledge(message.getResultAck().getId());
             case OBSERVE -> {
@@ -319,7 +322,10 @@ case END_WAIT -> steps.endWait(message.getEndWait());
                         .of(identity.recipe(), message.getObserve().getRecipeDigest()));
                 looks.request(message.getObserve());
             }
-            case LIST_BACKUPS -> list(() -> AgentMessage.newBuilder().setBackups(steps.backups().list(message.getListBackups())).build());
+            case LIST_BACKUPS ->
+                list(() -> AgentMessage.newBuilder()
+                        .setBackups(steps.backups().list(message.getListBackups()))
+                        .build());
             case LIST_MODULES ->
                 list(() -> AgentMessage.newBuilder()
                         .setModules(steps.modules().list(message.getListModules()))
@@ -357,7 +363,11 @@ case END_WAIT -> steps.endWait(message.getEndWait());
         welcomed = true;
         memberLists = new MemberListFilter(welcome);
         refusals.welcomed();
-if (welcome.hasCoordinators()) { learn(welcome.getCoordinators()); } else { failover.reset(""); }
+        if (welcome.hasCoordinators()) {
+            learn(welcome.getCoordinators());
+        } else {
+            failover.reset("");
+        }
         Duration spread = Duration.ofMillis(Integer.toUnsignedLong(welcome.getReconnectSpreadMs()));
         route.spread(spread);
         patience.spread(spread);
@@ -375,15 +385,15 @@ if (welcome.hasCoordinators()) { learn(welcome.getCoordinators()); } else { fail
     }
 
     private void learn(CoordinatorAddresses announced) {
-    failover.reset(announced.getLeader());
-    try {
-        coordinators.learn(announced.getAddressesList());
-    } catch (IOException e) {
-        LOG.warn("the coordinators' addresses will not survive a restart: {}", e.toString());
+        failover.reset(announced.getLeader());
+        try {
+            coordinators.learn(announced.getAddressesList());
+        } catch (IOException e) {
+            LOG.warn("the coordinators' addresses will not survive a restart: {}", e.toString());
+        }
     }
-}
 
-private interface Listing {
+    private interface Listing {
         AgentMessage list() throws InterruptedException;
     }
 
@@ -408,8 +418,14 @@ private interface Listing {
                         .setAt(Timestamp.newBuilder()
                                 .setSeconds(now.getEpochSecond())
                                 .setNanos(now.getNano()))
-                        .setRoundTripMs((int) roundTripMs).setOtherCoordinatorsUnreachable(failover.unreachable())).build());
-failover.poll(task -> { Thread probe = new Thread(task, "failover-probe"); probe.setDaemon(true); probe.start(); });
+                        .setRoundTripMs((int) roundTripMs)
+                        .setOtherCoordinatorsUnreachable(failover.unreachable()))
+                .build());
+        failover.poll(task -> {
+            Thread probe = new Thread(task, "failover-probe");
+            probe.setDaemon(true);
+            probe.start();
+        });
     }
 
     private void resend(JobManager steps) {

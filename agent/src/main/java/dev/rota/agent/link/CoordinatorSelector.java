@@ -4,7 +4,6 @@ import dev.rota.enrollment.KnownCoordinators;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Chooses the next coordinator and reconnect delay, following leader redirects or else rotating. Confined to the link
@@ -14,23 +13,22 @@ final class CoordinatorSelector {
     /** The number of consecutive redirects followed without backoff. Coordinators that disagree must not cause a busy loop. */
     private static final int MAX_REDIRECTS = 3;
 
-    
-
     private final KnownCoordinators known;
     private final Backoff backoff;
     private Optional<String> leader = Optional.empty();
     private int next;
     private int redirects;
-private boolean restart;
+    private boolean restart;
 
-    CoordinatorSelector(KnownCoordinators known, Backoff backoff) { this.known = known;
+    CoordinatorSelector(KnownCoordinators known, Backoff backoff) {
+        this.known = known;
         this.backoff = backoff;
     }
 
     /** The coordinator to try now. */
     String current() {
         List<String> coordinators = known.all();
-return leader.orElseGet(() -> coordinators.get(next % coordinators.size()));
+        return leader.orElseGet(() -> coordinators.get(next % coordinators.size()));
     }
 
     /**
@@ -42,13 +40,12 @@ return leader.orElseGet(() -> coordinators.get(next % coordinators.size()));
      * @return the delay before the next attempt
      */
     Duration ended(Optional<String> named, Duration took) {
-        Optional<String> elsewhere = named.filter(
-                        KnownCoordinators::isAddress)
-                .filter(address -> !address.equals(current()));
+        Optional<String> elsewhere =
+                named.filter(KnownCoordinators::isAddress).filter(address -> !address.equals(current()));
         if (elsewhere.isEmpty()) {
             leader = Optional.empty();
             next = restart ? 0 : (next + 1) % known.all().size();
-restart = false;
+            restart = false;
             return backoff.next(took);
         }
         leader = elsewhere;
@@ -68,7 +65,7 @@ restart = false;
     void good() {
         backoff.reset();
         redirects = 0;
-// Behind a proxy, the coordinators' own addresses may be out of reach, so the configured ones are tried first.
-restart = !known.learned().isEmpty() && !known.learned().contains(current());
+        // Behind a proxy, the coordinators' own addresses may be out of reach, so the configured ones are tried first.
+        restart = !known.learned().isEmpty() && !known.learned().contains(current());
     }
 }

@@ -1,16 +1,16 @@
 package dev.rota.agent.link;
 
-import java.util.ArrayList;
-import java.time.Duration;
 import dev.rota.enrollment.KnownCoordinators;
-import java.util.List;
-import java.util.Optional;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.IdentifyRequest;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -22,6 +22,7 @@ final class FailoverProbe {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
     /** A balancer may choose the leader more than once. */
     private static final int PROXY_ATTEMPTS = 3;
+
     private static final int MAX_REPORT = 2000;
 
     private final KnownCoordinators known;
@@ -47,11 +48,18 @@ final class FailoverProbe {
     }
 
     /** The addresses that failed, and why. Empty until two tests in a row have failed, because a coordinator may just be starting. */
-    synchronized String unreachable() { return failures < 2 ? "" : report; }
+    synchronized String unreachable() {
+        return failures < 2 ? "" : report;
+    }
 
     /** Starts a test in the background, if one is due. */
     synchronized void poll(Executor executor) {
-        if (leader.isEmpty() || known.learned().isEmpty() || nanos.getAsLong() - dueNanos < 0 || !running.compareAndSet(false, true)) { return; }
+        if (leader.isEmpty()
+                || known.learned().isEmpty()
+                || nanos.getAsLong() - dueNanos < 0
+                || !running.compareAndSet(false, true)) {
+            return;
+        }
         String tested = leader;
         executor.execute(() -> {
             try {
@@ -65,7 +73,8 @@ final class FailoverProbe {
     private synchronized void record(String tested, Optional<String> failure) {
         if (tested.equals(leader)) {
             failures = failure.isPresent() ? failures + 1 : 0;
-            report = failure.map(text -> text.substring(0, Math.min(text.length(), MAX_REPORT))).orElse("");
+            report = failure.map(text -> text.substring(0, Math.min(text.length(), MAX_REPORT)))
+                    .orElse("");
             dueNanos = nanos.getAsLong() + (failure.isPresent() ? AFTER_FAILURE : AFTER_SUCCESS).toNanos();
         }
     }
@@ -75,22 +84,32 @@ final class FailoverProbe {
         for (String address : known.all()) {
             try {
                 for (int left = known.learned().contains(address) ? 1 : PROXY_ATTEMPTS; left > 0; left--) {
-                    if (!identify(address).equals(current)) { return Optional.empty(); }
+                    if (!identify(address).equals(current)) {
+                        return Optional.empty();
+                    }
                 }
             } catch (IOException | StatusRuntimeException e) {
                 causes.add(address + " (" + cause(e) + ")");
             }
         }
-        return Optional.of(causes.isEmpty() ? String.join(", ", known.all()) + ", which all lead to " + current : String.join(", ", causes));
+        return Optional.of(
+                causes.isEmpty()
+                        ? String.join(", ", known.all()) + ", which all lead to " + current
+                        : String.join(", ", causes));
     }
 
     private String identify(String address) throws IOException {
         ManagedChannel channel = channels.open(address, Runnable::run);
         try {
-            return AgentLinkGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_LIMIT).identify(IdentifyRequest.getDefaultInstance()).getName();
+            return AgentLinkGrpc.newBlockingStub(channel)
+                    .withDeadlineAfter(CALL_LIMIT)
+                    .identify(IdentifyRequest.getDefaultInstance())
+                    .getName();
         } catch (StatusRuntimeException e) {
             // The leader knows this call, so an older release is another coordinator.
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) { return ""; }
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                return "";
+            }
             throw e;
         } finally {
             channel.shutdownNow();
@@ -98,9 +117,13 @@ final class FailoverProbe {
     }
 
     private static String cause(Exception e) {
-        if (Status.fromThrowable(e).getCode() == Status.Code.DEADLINE_EXCEEDED) { return "no answer"; }
+        if (Status.fromThrowable(e).getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            return "no answer";
+        }
         Throwable root = e;
-        while (root.getCause() != null) { root = root.getCause(); }
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
         return String.valueOf(root.getMessage());
     }
 }

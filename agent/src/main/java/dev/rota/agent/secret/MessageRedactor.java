@@ -208,9 +208,14 @@ public final class MessageRedactor {
                 .clearReplaced()
                 .addAllReplaced(
                         list.getReplacedList().stream().map(this::redact).toList())
-                .clearProblems().addAllProblems(texts(list.getProblemsList())).setRepositoryProblem(secrets.text(list.getRepositoryProblem())).setCopyFailure(secrets.text(list.getCopyFailure())).build(); }
+                .clearProblems()
+                .addAllProblems(texts(list.getProblemsList()))
+                .setRepositoryProblem(secrets.text(list.getRepositoryProblem()))
+                .setCopyFailure(secrets.text(list.getCopyFailure()))
+                .build();
+    }
 
-private Backup redact(Backup backup) {
+    private Backup redact(Backup backup) {
         return backup.toBuilder()
                 .setVersion(secrets.name(backup.getVersion()))
                 .setPath(secrets.name(backup.getPath()))

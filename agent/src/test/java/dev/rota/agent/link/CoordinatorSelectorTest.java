@@ -1,20 +1,23 @@
 package dev.rota.agent.link;
 
-import dev.rota.enrollment.KnownCoordinators;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.enrollment.KnownCoordinators;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CoordinatorSelectorTest {
     private static final Optional<String> NOWHERE = Optional.empty();
 
-    private final CoordinatorSelector route =
-            new CoordinatorSelector(new KnownCoordinators(List.of("c1:1", "c2:1", "c3:1"), Path.of("/dev/null")), new Backoff(new SplittableRandom(1)));
+    private final CoordinatorSelector route = new CoordinatorSelector(
+            new KnownCoordinators(List.of("c1:1", "c2:1", "c3:1"), Path.of("/dev/null")),
+            new Backoff(new SplittableRandom(1)));
 
     @Test
     void triesOneAfterTheOther() {
@@ -24,6 +27,19 @@ class CoordinatorSelectorTest {
         route.ended(NOWHERE, Duration.ZERO);
         route.ended(NOWHERE, Duration.ZERO);
         assertThat(route.current()).isEqualTo("c1:1");
+    }
+
+    @Test
+    void aProxyIsTriedAgainBeforeTheLearnedAddresses(@TempDir Path data) throws IOException {
+        KnownCoordinators known = new KnownCoordinators(List.of("proxy:1"), data);
+        known.learn(List.of("c1:1", "c2:1"));
+        CoordinatorSelector behindProxy = new CoordinatorSelector(known, new Backoff(new SplittableRandom(1)));
+
+        behindProxy.good();
+        behindProxy.ended(NOWHERE, Duration.ZERO);
+        assertThat(behindProxy.current()).isEqualTo("proxy:1");
+        behindProxy.ended(NOWHERE, Duration.ZERO);
+        assertThat(behindProxy.current()).isEqualTo("c1:1");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.rota.agent.link;
 
-import dev.rota.enrollment.KnownCoordinators;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +13,7 @@ import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
+import dev.rota.enrollment.KnownCoordinators;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.Artifact;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
@@ -86,7 +86,9 @@ class LinkContractTest {
         Path data = dir.resolve("data");
         TermStore terms = new TermStore(Files.createDirectories(data));
         AgentIdentity identity = new AgentIdentity("n1", "1", recipe.name(), recipe.digest(), "boot", "one");
-        CoordinatorLink link = new CoordinatorLink(identity, new KnownCoordinators(coordinators, Path.of("/dev/null")),
+        CoordinatorLink link = new CoordinatorLink(
+                identity,
+                new KnownCoordinators(coordinators, Path.of("/dev/null")),
                 (target, executor) -> InProcessChannelBuilder.forName(target)
                         .executor(executor)
                         .build(),

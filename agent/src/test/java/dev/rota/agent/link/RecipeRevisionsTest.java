@@ -1,6 +1,5 @@
 package dev.rota.agent.link;
 
-import dev.rota.enrollment.KnownCoordinators;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +15,7 @@ import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLoader;
+import dev.rota.enrollment.KnownCoordinators;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Observe;
@@ -53,7 +53,8 @@ class RecipeRevisionsTest {
         coordinator = new FakeCoordinator(address);
         TermStore terms = new TermStore(data);
         link = new CoordinatorLink(
-                new AgentIdentity("n1", "1", "shop", CURRENT.digest(), "boot", "one"), new KnownCoordinators(List.of(address), Path.of("/dev/null")),
+                new AgentIdentity("n1", "1", "shop", CURRENT.digest(), "boot", "one"),
+                new KnownCoordinators(List.of(address), Path.of("/dev/null")),
                 (target, executor) -> InProcessChannelBuilder.forName(target)
                         .executor(executor)
                         .build(),

@@ -1,6 +1,5 @@
 package dev.rota.agent.link;
 
-import dev.rota.enrollment.KnownCoordinators;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +15,7 @@ import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLoader;
+import dev.rota.enrollment.KnownCoordinators;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.Artifact;
 import dev.rota.wire.agent.v1.CancelRehearsal;
@@ -72,7 +72,8 @@ class RehearsalLinkTest {
         recipe = RecipeLoader.load(site.recipe());
         TermStore terms = new TermStore(Files.createDirectories(dir.resolve("data")));
         link = new CoordinatorLink(
-                new AgentIdentity("n1", "1", recipe.name(), recipe.digest(), "boot", "one"), new KnownCoordinators(List.of(name), Path.of("/dev/null")),
+                new AgentIdentity("n1", "1", recipe.name(), recipe.digest(), "boot", "one"),
+                new KnownCoordinators(List.of(name), Path.of("/dev/null")),
                 (target, executor) -> InProcessChannelBuilder.forName(target)
                         .executor(executor)
                         .build(),

@@ -1,10 +1,9 @@
 package dev.rota.cli.client;
-import io.grpc.ClientInterceptors;
 
-import java.util.Optional;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import java.time.Duration;
@@ -13,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +46,7 @@ final class Endpoints implements AutoCloseable {
     private final Pacer pacer;
     private final Map<String, ManagedChannel> channels = new LinkedHashMap<>();
     private final AnnouncedCoordinators announced = new AnnouncedCoordinators();
-private int current;
+    private int current;
 
     /**
      * Creates the endpoints without connecting.
@@ -74,7 +74,7 @@ private int current;
      */
     <T, E extends Exception, F extends Exception> T first(Attempt<T, E, F> attempt) throws E, F {
         adoptAnnounced();
-Duration end = pacer.uptime().plus(ELECTION);
+        Duration end = pacer.uptime().plus(ELECTION);
         boolean patient = addresses.size() == 1;
         while (true) {
             Round<T> round = round(attempt, patient);
@@ -150,18 +150,28 @@ Duration end = pacer.uptime().plus(ELECTION);
     }
 
     /** The channel to the current coordinator. */
-    Channel channel() { return ClientInterceptors.intercept(managed(), announced); }
+    Channel channel() {
+        return ClientInterceptors.intercept(managed(), announced);
+    }
 
-/** The addresses of all coordinators, if a leader has sent them. */
-Optional<List<String>> announced() { return announced.latest(); }
+    /** The addresses of all coordinators, if a leader has sent them. */
+    Optional<List<String>> announced() {
+        return announced.latest();
+    }
 
-private void adoptAnnounced() {
-    announced().orElse(List.of()).stream().filter(address -> !addresses.contains(address)).limit(Math.max(0, MAX_FOUND - addresses.size())).toList().forEach(addresses::add);
-}
+    private void adoptAnnounced() {
+        announced().orElse(List.of()).stream()
+                .filter(address -> !addresses.contains(address))
+                .limit(Math.max(0, MAX_FOUND - addresses.size()))
+                .toList()
+                .forEach(addresses::add);
+    }
 
     private Channel connected() {
         ManagedChannel channel = managed();
-        if (connects(channel)) { return ClientInterceptors.intercept(channel, announced); }
+        if (connects(channel)) {
+            return ClientInterceptors.intercept(channel, announced);
+        }
         throw CommandFailure.passing(ExitCode.NO_COORDINATOR, "the connection timed out", "", null);
     }
 
@@ -205,7 +215,7 @@ private void adoptAnnounced() {
                 ? CallFailures.unreachable(List.of(failure), List.of(addresses.get(current)), identity)
                 : failure;
         adoptAnnounced();
-if (!follow(failure, Set.of())) {
+        if (!follow(failure, Set.of())) {
             skip(List.of());
         }
         return located;

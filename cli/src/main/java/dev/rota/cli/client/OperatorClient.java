@@ -1,13 +1,12 @@
 package dev.rota.cli.client;
-import dev.rota.wire.operator.v1.AccessControlGrpc;
-import dev.rota.wire.operator.v1.CreateTokenRequest;
-import dev.rota.wire.operator.v1.CreatedToken;
 
-import java.util.Optional;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
+import dev.rota.wire.operator.v1.AccessControlGrpc;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
 import dev.rota.wire.operator.v1.CoordinatorList;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.CreateTokenRequest;
+import dev.rota.wire.operator.v1.CreatedToken;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
@@ -47,6 +46,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -126,8 +126,10 @@ public final class OperatorClient implements AutoCloseable {
         if (request.hasReconfigure()) {
             OptionSupport.requireLevel("'rota reconfigure'", OptionSupport.RECONFIGURATION_LEVEL, coordinators());
         }
-        if (request.getBackup()) { OptionSupport.requireLevel("'rota backup'", OptionSupport.BACKUPS_LEVEL, coordinators()); }
-if (request.getFromBackups()) {
+        if (request.getBackup()) {
+            OptionSupport.requireLevel("'rota backup'", OptionSupport.BACKUPS_LEVEL, coordinators());
+        }
+        if (request.getFromBackups()) {
             OptionSupport.requireDataRecord("--from-backups", coordinators());
         }
         return OptionSupport.require(
@@ -168,15 +170,19 @@ if (request.getFromBackups()) {
     }
 
     /** The addresses of all coordinators, if a leader has sent them with a response. */
-public Optional<List<String>> announcedCoordinators() { return endpoints.announced(); }
+    public Optional<List<String>> announcedCoordinators() {
+        return endpoints.announced();
+    }
 
-/** Creates a join token. An older coordinator would take a coordinator's token for a node's. */
-public CreatedToken createToken(CreateTokenRequest request) {
-    if (!request.getCoordinator().isEmpty()) { OptionSupport.requireLevel("--coordinator NAME", OptionSupport.COORDINATOR_TOKENS_LEVEL, coordinators()); }
-    return call(AccessControlGrpc.getCreateTokenMethod(), request);
-}
+    /** Creates a join token. An older coordinator would take a coordinator's token for a node's. */
+    public CreatedToken createToken(CreateTokenRequest request) {
+        if (!request.getCoordinator().isEmpty()) {
+            OptionSupport.requireLevel("--coordinator NAME", OptionSupport.COORDINATOR_TOKENS_LEVEL, coordinators());
+        }
+        return call(AccessControlGrpc.getCreateTokenMethod(), request);
+    }
 
-public CoordinatorList coordinators() {
+    public CoordinatorList coordinators() {
         return call(stub -> stub.listCoordinators(ListCoordinatorsRequest.getDefaultInstance()));
     }
 

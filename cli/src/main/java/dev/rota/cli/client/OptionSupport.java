@@ -18,8 +18,8 @@ final class OptionSupport {
     static final int OBSERVED_DATA_LEVEL = 9;
     static final int RECONFIGURATION_LEVEL = 9;
     static final int BACKUPS_LEVEL = 10;
-static final int COORDINATOR_TOKENS_LEVEL = 10;
-private static final int COMMANDS_LEVEL = 10;
+    static final int COORDINATOR_TOKENS_LEVEL = 10;
+    private static final int COMMANDS_LEVEL = 10;
 
     private OptionSupport() {}
 

@@ -1,6 +1,5 @@
 package dev.rota.cli.command;
 
-import dev.rota.cli.command.recovery.BackupCommand;
 import dev.rota.cli.command.access.ConsoleCommand;
 import dev.rota.cli.command.access.IdentitiesCommand;
 import dev.rota.cli.command.access.JoinCommand;
@@ -48,6 +47,7 @@ import dev.rota.cli.command.plan.RestartCommand;
 import dev.rota.cli.command.plan.RestoreCommand;
 import dev.rota.cli.command.plan.SelfUpgradeCommand;
 import dev.rota.cli.command.plan.UpgradeCommand;
+import dev.rota.cli.command.recovery.BackupCommand;
 import dev.rota.cli.command.recovery.RecoverCommand;
 import dev.rota.cli.command.recovery.RollbackCommand;
 import dev.rota.cli.command.rehearsal.RehearseCommand;
@@ -80,7 +80,9 @@ public final class Rota {
             "rehearse",
             "patch",
             "reload",
-            "restart", "backup", "reconfigure",
+            "restart",
+            "backup",
+            "reconfigure",
             "apply",
             "rollouts",
             "windows",
@@ -193,7 +195,7 @@ public final class Rota {
             case "reload" -> new ReloadCommand();
             case "reconfigure" -> new ReconfigureCommand();
             case "restart" -> new RestartCommand();
-case "backup" -> new BackupCommand();
+            case "backup" -> new BackupCommand();
             case "apply" -> new ApplyCommand();
             case "rollouts" ->
                 group(

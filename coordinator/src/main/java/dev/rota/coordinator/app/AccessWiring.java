@@ -1,7 +1,5 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.coordinator.runtime.access.CoordinatorPromotion;
-import dev.rota.coordinator.service.access.CoordinatorAdmission;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.access.KnownCertificate;
@@ -13,9 +11,11 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.access.AccessRecords;
 import dev.rota.coordinator.runtime.access.CertificateExpiry;
+import dev.rota.coordinator.runtime.access.CoordinatorPromotion;
 import dev.rota.coordinator.security.AuthorityStore;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.service.RequestGate;
+import dev.rota.coordinator.service.access.CoordinatorAdmission;
 import dev.rota.coordinator.service.access.EnrollmentService;
 import dev.rota.coordinator.service.access.IdentityService;
 import dev.rota.coordinator.service.access.Issuer;
@@ -33,7 +33,12 @@ import java.util.concurrent.Executor;
 /** Wires tokens, enrolment, renewal and revocation. */
 record AccessWiring(List<BindableService> services, RevocationGuard guard) {
     static AccessWiring start(
-            CoordinatorConfig config, Coordinator c, PeerClients peers, CoordinatorAdmission.Host host, Executor executor, ResourceStack resources)
+            CoordinatorConfig config,
+            Coordinator c,
+            PeerClients peers,
+            CoordinatorAdmission.Host host,
+            Executor executor,
+            ResourceStack resources)
             throws IOException {
         Clock clock = c.clock();
         AuthorityStore store = new AuthorityStore(
@@ -53,8 +58,9 @@ record AccessWiring(List<BindableService> services, RevocationGuard guard) {
         RequestGate gate = new RequestGate(c.reads(), c.members(), executor);
         Issuer issuer = new Issuer(store, c.members(), clock);
         CoordinatorAdmission coordinators = new CoordinatorAdmission(c.members(), c.memberChanges(), host);
-c.onTick(new CoordinatorPromotion(records, c.members(), c.memberChanges())::poll);
-EnrollmentService enrollment = new EnrollmentService(gate, records, issuer, c.nodeChanges()::admit, coordinators, clock);
+        c.onTick(new CoordinatorPromotion(records, c.members(), c.memberChanges())::poll);
+        EnrollmentService enrollment =
+                new EnrollmentService(gate, records, issuer, c.nodeChanges()::admit, coordinators, clock);
         return new AccessWiring(
                 List.of(
                         OperatorServices.access(

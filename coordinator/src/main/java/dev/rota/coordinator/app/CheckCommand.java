@@ -1,13 +1,13 @@
 package dev.rota.coordinator.app;
 
-import java.util.List;
-import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.config.CoordinatorConfig;
+import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.grpc.transport.GrpcServer;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,7 +39,7 @@ final class CheckCommand implements Callable<Integer> {
         CoordinatorConfig config = option.load();
         GrpcServer.check(ConfigOption.tls(config));
         List<CoordinatorConfig.Member> members = new MemberDirectory(config).all();
-PeerSettings.peers(config, members);
+        PeerSettings.peers(config, members);
         if (config.web().isPresent()) {
             var unused = ConsoleServer.certificate(config.web().get());
         }

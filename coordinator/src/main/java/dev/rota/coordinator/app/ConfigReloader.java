@@ -60,7 +60,8 @@ final class ConfigReloader {
                         next.inventory(),
                         next.recipes(),
                         new ExternalMonitoring(checks, next.checks(), next.commands(), next.review()),
-                        next.releases(), next.copies()))
+                        next.releases(),
+                        next.copies()))
                 .join();
         if (!objections.isEmpty()) {
             String reasons = String.join(". Also, ", objections);
@@ -68,7 +69,7 @@ final class ConfigReloader {
             return "the last reload changed nothing: " + reasons;
         }
         coordinator.clocks().limit(next.clockSkew());
-coordinator.members().settings(next.shared());
+        coordinator.members().settings(next.shared());
         coordinator.notifications().reconfigure(next.notifications(), messenger, store);
         Inventory effective = coordinator.config().inventory();
         warnOfOverrides(next.inventory(), effective);

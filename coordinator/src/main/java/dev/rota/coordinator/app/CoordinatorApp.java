@@ -1,7 +1,5 @@
 package dev.rota.coordinator.app;
-import dev.rota.coordinator.grpc.transport.AddressAnnouncement;
 
-import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ProgramVersion;
@@ -10,10 +8,12 @@ import dev.rota.coordinator.artifact.source.PublishedReleases;
 import dev.rota.coordinator.check.ExternalCheckRunner;
 import dev.rota.coordinator.check.ExternalNotificationTransport;
 import dev.rota.coordinator.config.CoordinatorConfig;
+import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.grpc.agent.AgentConnections;
 import dev.rota.coordinator.grpc.agent.AgentLinkService;
 import dev.rota.coordinator.grpc.agent.AgentLinkSettings;
 import dev.rota.coordinator.grpc.operator.OperatorServices;
+import dev.rota.coordinator.grpc.transport.AddressAnnouncement;
 import dev.rota.coordinator.grpc.transport.GrpcServer;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
 import dev.rota.coordinator.journal.RaftJournal;
@@ -105,8 +105,8 @@ public final class CoordinatorApp implements AutoCloseable {
         ReplicatedStepLogs logs = resources.add(AuditWiring.stepLogs(config.data()));
         AgentConnections agents = new AgentConnections();
         MemberDirectory directory = new MemberDirectory(config);
-RaftJournal journal = resources.add(
-                new RaftJournal(DataLayout.journal(config.data()), config.name(), PeerSettings.peers(config, directory.all())));
+        RaftJournal journal = resources.add(new RaftJournal(
+                DataLayout.journal(config.data()), config.name(), PeerSettings.peers(config, directory.all())));
         ExternalCheckRunner outside = resources.add(new ExternalCheckRunner());
         ExternalNotificationTransport transport = resources.add(new ExternalNotificationTransport());
         Coordinator coordinator = resources.add(new Coordinator(
@@ -120,8 +120,10 @@ RaftJournal journal = resources.add(
                 fatal,
                 new ExternalMonitoring(outside, config.checks(), config.commands(), config.review())));
         coordinator.clocks().limit(config.clockSkew());
-coordinator.members().settings(config.shared());
-        coordinator.config().use(coordinator.config().settings().with(config.releases()).with(config.copies()));
+        coordinator.members().settings(config.shared());
+        coordinator
+                .config()
+                .use(coordinator.config().settings().with(config.releases()).with(config.copies()));
         coordinator
                 .notifications()
                 .announceApprovals(new ApprovalPolicy(coordinator.stateReader(), coordinator.config())::required);
@@ -139,7 +141,7 @@ coordinator.members().settings(config.shared());
         ExecutorService watchers = Executors.newCachedThreadPool(CoordinatorApp::watcher);
         resources.add(watchers::shutdownNow);
         PeerAddresses addresses = new PeerAddresses(config, directory, journal, coordinator.members());
-PeerWiring peers = PeerWiring.start(config, coordinator, addresses, artifacts, watchers, clock, resources);
+        PeerWiring peers = PeerWiring.start(config, coordinator, addresses, artifacts, watchers, clock, resources);
         Catalogue catalogue = peers.catalogue();
         AgentLinkSettings settings = AgentLinkSettings.of(
                 config.heartbeat(),
@@ -151,7 +153,7 @@ PeerWiring peers = PeerWiring.start(config, coordinator, addresses, artifacts, w
         resources.add(coordinator.handover().onLoss(agentLink::leadershipLost));
         PlanCreation operations = coordinator.newOperations(artifacts, peers::notes, watchers);
         coordinator.startScripts(operations);
-coordinator.onTick(coordinator.copies()::poll);
+        coordinator.onTick(coordinator.copies()::poll);
         OperatorApi api = OperatorWiring.create(
                 coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), ProgramVersion.text());
         coordinator.notifications().adviseWith(api.recovery()::remedy);

@@ -79,7 +79,7 @@ record FirstSetup(
                                         ? "this coordinator is set up"
                                         : "choose another directory with --identity"));
             }
-requireWritable(file);
+            requireWritable(file);
         }
     }
 
@@ -117,14 +117,13 @@ requireWritable(file);
                 # web: {listen: "0.0.0.0:8443"}
                 # metrics: {listen: "127.0.0.1:9743"}
                 """.formatted(
-                                        quoted(name),
-                                        quoted(data),
-                                        quoted(listen),
-                                        local ? "" : "it is untested or ",
-                                        local ? "passages" : "always")
-                        + (local ? "# On loopback, an agent that ends is noticed at once.\nheartbeat: 15s\n" : "")
-                        + mirror.map(m -> "releases:\n  mirror: " + quoted(m) + "\n")
-                                .orElse(""));
+                                quoted(name),
+                                quoted(data),
+                                quoted(listen),
+                                local ? "" : "it is untested or ",
+                                local ? "passages" : "always")
+                + (local ? "# On loopback, an agent that ends is noticed at once.\nheartbeat: 15s\n" : "")
+                + mirror.map(m -> "releases:\n  mirror: " + quoted(m) + "\n").orElse(""));
         Path environment = config.resolveSibling("coordinator.env");
         if (local && config.equals(SYSTEM_CONFIG) && !Files.exists(environment)) {
             IdentityFiles.replace(
@@ -132,13 +131,14 @@ requireWritable(file);
                     "# Saves memory. Remove this line if the coordinator is to serve hundreds of nodes.\nROTA_SMALL=yes\n",
                     "rw-r--r--");
         }
-        }
+    }
 
-/** Writes the configuration file, which the coordinator's group may read. */
-void writeConfiguration(String text) throws IOException {
-Files.createDirectories(Objects.requireNonNull(config.getParent()));
-IdentityFiles.replace(config, text, "rw-r-----");
-if (Ownership.isRoot()) { Files.getFileAttributeView(config, PosixFileAttributeView.class)
+    /** Writes the configuration file, which the coordinator's group may read. */
+    void writeConfiguration(String text) throws IOException {
+        Files.createDirectories(Objects.requireNonNull(config.getParent()));
+        IdentityFiles.replace(config, text, "rw-r-----");
+        if (Ownership.isRoot()) {
+            Files.getFileAttributeView(config, PosixFileAttributeView.class)
                     .setGroup(Files.readAttributes(data, PosixFileAttributes.class)
                             .group());
         }
@@ -241,10 +241,13 @@ if (Ownership.isRoot()) { Files.getFileAttributeView(config, PosixFileAttributeV
     }
 
     static void requireWritable(Path file) throws IOException {
-if (!Files.isWritable(existingAncestor(file))) { throw new IOException(existingAncestor(file) + " is not writable; run this command as root, or give --data and --config"); }
-}
+        if (!Files.isWritable(existingAncestor(file))) {
+            throw new IOException(
+                    existingAncestor(file) + " is not writable; run this command as root, or give --data and --config");
+        }
+    }
 
-private static Path existingAncestor(Path path) {
+    private static Path existingAncestor(Path path) {
         Path existing = path;
         while (!Files.exists(existing)) {
             existing = Objects.requireNonNull(existing.getParent());

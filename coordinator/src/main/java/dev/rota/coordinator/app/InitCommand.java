@@ -1,10 +1,10 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.coordinator.security.Names;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.app.common.Ownership;
 import dev.rota.coordinator.security.Authority;
+import dev.rota.coordinator.security.Names;
 import dev.rota.enrollment.LocalHost;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -241,14 +241,8 @@ final class InitCommand implements Callable<Integer> {
                   3. rota-coordinator check --config FILE
                      rota-coordinator serve --config FILE
 
-                Three coordinators tolerate the loss of one. For each of the other two:
-                  rota-coordinator issue coordinator NAME --address HOST --out DIR --data %4$s
-                and move DIR to tls in its data directory. Each has its own configuration (name, data, listen);
-                all have the same clusters and the same list:
-                       coordinators:
-                         - {name: %1$s, address: HOST:7443, peer: HOST:7444}
-                         - {name: NAME, address: HOST:7443, peer: HOST:7444}
-                         - {name: NAME, address: HOST:7443, peer: HOST:7444}
+                Three coordinators tolerate the loss of one. For each of the other two, once this one runs:
+                  rota tokens create --coordinator NAME
                 """, coordinator, DataLayout.authority(directory), DataLayout.tls(directory), directory);
         out.flush();
     }

@@ -1,14 +1,14 @@
 package dev.rota.coordinator.app;
 
-import java.nio.file.Files;
-import dev.rota.enrollment.IdentityFiles;
-import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
+import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.security.Authority;
 import dev.rota.coordinator.security.Credentials;
 import dev.rota.coordinator.security.Role;
+import dev.rota.enrollment.IdentityFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
@@ -68,13 +68,17 @@ final class IssueCommand implements Runnable {
         }
 
         /** Stores the coordinators' addresses with an operator's identity, if this coordinator has learned any. */
-void listCoordinators() throws IOException {
-    String addresses = MemberDirectory.stored(data).stream().map(member -> member.address() + "\n").collect(Collectors.joining());
-    Path file = out.resolve(IdentityFiles.COORDINATORS);
-    if (!addresses.isEmpty() && Files.notExists(file)) { IdentityFiles.replace(file, addresses, "rw-r--r--"); }
-}
+        void listCoordinators() throws IOException {
+            String addresses = MemberDirectory.stored(data).stream()
+                    .map(member -> member.address() + "\n")
+                    .collect(Collectors.joining());
+            Path file = out.resolve(IdentityFiles.COORDINATORS);
+            if (!addresses.isEmpty() && Files.notExists(file)) {
+                IdentityFiles.replace(file, addresses, "rw-r--r--");
+            }
+        }
 
-int write(Credentials credentials, String subject, CommandSpec spec) throws IOException {
+        int write(Credentials credentials, String subject, CommandSpec spec) throws IOException {
             Path directory = out.toAbsolutePath().normalize();
             credentials.writeTo(directory);
             spec.commandLine()
@@ -136,9 +140,12 @@ int write(Credentials credentials, String subject, CommandSpec spec) throws IOEx
                                     + Arrays.stream(Role.values())
                                             .map(Role::label)
                                             .collect(Collectors.joining(", "))));
-            int code = places.write(places.authority().issueOperator(name, granted), "operator " + name + " (" + granted.label() + ")", spec);
-places.listCoordinators();
-return code;
+            int code = places.write(
+                    places.authority().issueOperator(name, granted),
+                    "operator " + name + " (" + granted.label() + ")",
+                    spec);
+            places.listCoordinators();
+            return code;
         }
     }
 

@@ -33,7 +33,8 @@ import picocli.CommandLine.Spec;
         name = "rota-coordinator",
         description = "Set up and run a coordinator, which plans and runs rolling upgrades.",
         subcommands = {
-            InitCommand.class, JoinCommand.class,
+            InitCommand.class,
+            JoinCommand.class,
             IssueCommand.class,
             CheckCommand.class,
             ServeCommand.class,

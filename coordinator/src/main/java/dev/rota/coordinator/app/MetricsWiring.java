@@ -1,11 +1,11 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.coordinator.metrics.CopyGauges;
 import dev.rota.coordinator.app.common.ProgramVersion;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.http.HttpListener;
 import dev.rota.coordinator.metrics.CertificateGauges;
 import dev.rota.coordinator.metrics.ClusterGauges;
+import dev.rota.coordinator.metrics.CopyGauges;
 import dev.rota.coordinator.metrics.EventMetrics;
 import dev.rota.coordinator.metrics.Exposition;
 import dev.rota.coordinator.metrics.Health;
@@ -60,7 +60,8 @@ final class MetricsWiring {
                 health,
                 events,
                 new ClusterGauges(c.stateReader(), c.config(), statusViews(c), c.clock()),
-                new CopyGauges(c.config(), c.copies()), new CertificateGauges(
+                new CopyGauges(c.config(), c.copies()),
+                new CertificateGauges(
                         ownCertificates,
                         new CertificateExpiry(c.stateReader(), c.members(), c.announcements(), c.clock())::inUse));
         return MetricsHandler.listen(address, exposition, health);

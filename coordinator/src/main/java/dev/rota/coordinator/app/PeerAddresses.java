@@ -1,29 +1,29 @@
 package dev.rota.coordinator.app;
 
-import java.util.ArrayList;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.coordinator.app.recovery.ConfigurationCopy;
-import dev.rota.coordinator.service.access.CoordinatorAdmission;
 import dev.rota.coordinator.config.CoordinatorConfig;
-import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
-import dev.rota.coordinator.port.Journal;
-import dev.rota.coordinator.port.JournalException;
-import java.util.List;
-import dev.rota.coordinator.config.MemberDirectory;
-import dev.rota.coordinator.security.Names;
-import java.util.Optional;
-import dev.rota.coordinator.journal.RaftJournal;
-import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.service.request.Requests;
-import java.util.stream.Stream;
 import dev.rota.coordinator.config.CoordinatorConfig.Listen;
 import dev.rota.coordinator.config.CoordinatorConfig.Member;
+import dev.rota.coordinator.config.MemberDirectory;
+import dev.rota.coordinator.journal.RaftJournal;
+import dev.rota.coordinator.port.Journal;
+import dev.rota.coordinator.port.JournalException;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Names;
+import dev.rota.coordinator.service.access.CoordinatorAdmission;
+import dev.rota.coordinator.service.request.Requests;
 import dev.rota.wire.enrollment.v1.CoordinatorSetup;
 import dev.rota.wire.enrollment.v1.JoiningCoordinator;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +37,8 @@ final class PeerAddresses implements CoordinatorAdmission.Host {
     private final RaftJournal journal;
     private final CoordinatorMembers members;
 
-    PeerAddresses(CoordinatorConfig config, MemberDirectory directory, RaftJournal journal, CoordinatorMembers members) {
+    PeerAddresses(
+            CoordinatorConfig config, MemberDirectory directory, RaftJournal journal, CoordinatorMembers members) {
         this.config = config;
         this.directory = directory;
         this.journal = journal;
@@ -68,7 +69,11 @@ final class PeerAddresses implements CoordinatorAdmission.Host {
 
     /** This coordinator's address for the journal; empty while it is alone. */
     String ownPeer() {
-        return directory.all().stream().filter(member -> member.name().equals(config.name())).map(member -> member.peer().toString()).findFirst().orElse("");
+        return directory.all().stream()
+                .filter(member -> member.name().equals(config.name()))
+                .map(member -> member.peer().toString())
+                .findFirst()
+                .orElse("");
     }
 
     /** Records the addresses that the connected coordinators report, and forgets those of removed ones. */
@@ -80,10 +85,13 @@ final class PeerAddresses implements CoordinatorAdmission.Host {
                 changed |= described.isPresent() && directory.learn(described.get());
             }
             // Only a voter with a leader is known to have the current list of voters.
-            if (!members.leaderName().isEmpty() && members.voters().stream().anyMatch(voter -> voter.name().equals(config.name()))) {
+            if (!members.leaderName().isEmpty()
+                    && members.voters().stream().anyMatch(voter -> voter.name().equals(config.name()))) {
                 changed |= directory.retain(name -> members.find(name).isPresent() || members.isDeclared(name));
             }
-            if (changed) { journal.connect(PeerSettings.peers(config, directory.all()).orElseThrow()); }
+            if (changed) {
+                journal.connect(PeerSettings.peers(config, directory.all()).orElseThrow());
+            }
         } catch (IOException | JournalException e) {
             LOG.warn("the coordinators' addresses were not updated: {}", e.getMessage());
         }
@@ -91,18 +99,22 @@ final class PeerAddresses implements CoordinatorAdmission.Host {
     }
 
     private Optional<Member> described(String name) {
-        return members.description(name).flatMap(description -> Listen.parse(description.peer()))
+        return members.description(name)
+                .flatMap(description -> Listen.parse(description.peer()))
                 .flatMap(peer -> Listen.parse(members.address(name)).map(address -> new Member(name, address, peer)));
     }
 
     @Override
     public synchronized CoordinatorSetup prepare(String name, JoiningCoordinator joining) throws Refusal {
         Member newcomer = new Member(name, parse(joining.getAddress()), parse(joining.getPeer()));
-        if (!joining.getHostsList().contains(newcomer.address().host())) { throw Requests.usage("the address " + newcomer.address() + " is not among the hosts"); }
+        if (!joining.getHostsList().contains(newcomer.address().host())) {
+            throw Requests.usage("the address " + newcomer.address() + " is not among the hosts");
+        }
         try {
             CoordinatorSetup.Builder setup = sharedConfiguration();
             boolean alone = directory.all().isEmpty();
-            List<Member> all = new ArrayList<>(alone ? List.of(own(parse(joining.getReached()), newcomer)) : directory.all());
+            List<Member> all =
+                    new ArrayList<>(alone ? List.of(own(parse(joining.getReached()), newcomer)) : directory.all());
             all.removeIf(member -> member.name().equals(name));
             all.replaceAll(member -> described(member.name()).orElse(member));
             requireRoom(newcomer, all);
@@ -113,7 +125,10 @@ final class PeerAddresses implements CoordinatorAdmission.Host {
                 LOG.info("listening for other coordinators on {}", all.get(0).peer());
             }
             all.add(newcomer);
-            all.forEach(member -> setup.addMembersBuilder().setName(member.name()).setAddress(member.address().toString()).setPeer(member.peer().toString()));
+            all.forEach(member -> setup.addMembersBuilder()
+                    .setName(member.name())
+                    .setAddress(member.address().toString())
+                    .setPeer(member.peer().toString()));
             return setup.build();
         } catch (IOException | JournalException e) {
             Refusal refusal = refused(String.valueOf(e.getMessage()));
@@ -129,20 +144,27 @@ final class PeerAddresses implements CoordinatorAdmission.Host {
         } catch (ConfigException e) {
             inForce = false;
         }
-        if (!inForce) { throw new IOException(config.file() + " or a recipe has changes that are not in force; check and reload it first"); }
+        if (!inForce) {
+            throw new IOException(
+                    config.file() + " or a recipe has changes that are not in force; check and reload it first");
+        }
         return ConfigurationCopy.read(config.file());
     }
 
     /** A single coordinator knows only its listen address, so it takes the one at which the newcomer has reached it. */
     private Member own(Listen reached, Member newcomer) throws IOException {
-        String advice = "; join with --coordinator and an address of that host itself, or list the coordinators in its configuration";
+        String advice =
+                "; join with --coordinator and an address of that host itself, or list the coordinators in its configuration";
         InetSocketAddress remote = new InetSocketAddress(newcomer.peer().host(), 0);
         try {
-            if (reached.address().getAddress().isLoopbackAddress() && (remote.isUnresolved() || !remote.getAddress().isLoopbackAddress())) {
+            if (reached.address().getAddress().isLoopbackAddress()
+                    && (remote.isUnresolved() || !remote.getAddress().isLoopbackAddress())) {
                 throw new IOException(reached.host() + " is a loopback address there");
             }
             Listen peer = freePeer(reached.host(), reached.port());
-            while (peer.equals(newcomer.address()) || peer.equals(newcomer.peer())) { peer = freePeer(peer.host(), peer.port()); }
+            while (peer.equals(newcomer.address()) || peer.equals(newcomer.peer())) {
+                peer = freePeer(peer.host(), peer.port());
+            }
             return new Member(config.name(), reached, peer);
         } catch (IOException e) {
             throw new IOException(e.getMessage() + advice, e);
@@ -150,20 +172,29 @@ final class PeerAddresses implements CoordinatorAdmission.Host {
     }
 
     private void requireRoom(Member newcomer, List<Member> others) throws Refusal {
-        if (members.all().stream().filter(member -> !member.name().equals(newcomer.name())).count() >= MemberDirectory.MAX_MEMBERS) {
+        if (members.all().stream()
+                        .filter(member -> !member.name().equals(newcomer.name()))
+                        .count()
+                >= MemberDirectory.MAX_MEMBERS) {
             throw refused("there are already " + MemberDirectory.MAX_MEMBERS + " coordinators; remove one first");
         }
         for (Member other : others) {
-            boolean overlaps = Stream.of(other.address(), other.peer()).anyMatch(List.of(newcomer.address(), newcomer.peer())::contains);
+            boolean overlaps = Stream.of(other.address(), other.peer())
+                    .anyMatch(List.of(newcomer.address(), newcomer.peer())::contains);
             if (overlaps && members.find(other.name()).isPresent()) {
-                throw refused("coordinator " + other.name() + " has the address " + other.address() + "; remove it first, or replace it with a token for its name");
+                throw refused("coordinator " + other.name() + " has the address " + other.address()
+                        + "; remove it first, or replace it with a token for its name");
             }
         }
     }
 
     private static Listen parse(String address) throws Refusal {
-        return Listen.parse(address).filter(parsed -> parsed.port() > 0 && Names.isHost(parsed.host())).orElseThrow(() -> Requests.usage("expected HOST:PORT as a coordinator's address"));
+        return Listen.parse(address)
+                .filter(parsed -> parsed.port() > 0 && Names.isHost(parsed.host()))
+                .orElseThrow(() -> Requests.usage("expected HOST:PORT as a coordinator's address"));
     }
 
-    private Refusal refused(String why) { return new Refusal(Refusal.Kind.REFUSED, RefusalCode.JOURNAL, "coordinator " + config.name() + ": " + why); }
+    private Refusal refused(String why) {
+        return new Refusal(Refusal.Kind.REFUSED, RefusalCode.JOURNAL, "coordinator " + config.name() + ": " + why);
+    }
 }

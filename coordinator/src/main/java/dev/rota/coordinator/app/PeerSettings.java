@@ -60,8 +60,7 @@ final class PeerSettings {
     static String summary(List<Member> members) {
         return members.isEmpty()
                 ? "coordinators: only this one"
-                : "coordinators: "
-                        + members.stream().map(Member::name).collect(Collectors.joining(", "));
+                : "coordinators: " + members.stream().map(Member::name).collect(Collectors.joining(", "));
     }
 
     /** Problems of the configuration that do not prevent serving. */

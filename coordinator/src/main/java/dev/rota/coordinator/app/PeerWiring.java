@@ -1,10 +1,8 @@
 package dev.rota.coordinator.app;
-import dev.rota.wire.peer.v1.Description;
 
-import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.ProgramVersion;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.grpc.peer.PeerChannels;
 import dev.rota.coordinator.grpc.peer.PeerClients;
@@ -17,8 +15,10 @@ import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.catalogue.ArtifactReconciler;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.catalogue.MajorityReplication;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.notification.BacklogReplicator;
 import dev.rota.coordinator.runtime.quorum.PeerMonitor;
+import dev.rota.wire.peer.v1.Description;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -36,7 +36,10 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
 
     static PeerWiring start(
             CoordinatorConfig config,
-            Coordinator coordinator, PeerAddresses addresses, ArtifactStore artifacts, Executor transfers,
+            Coordinator coordinator,
+            PeerAddresses addresses,
+            ArtifactStore artifacts,
+            Executor transfers,
             Clock clock,
             ResourceStack resources)
             throws IOException {
@@ -51,10 +54,10 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
         PeerMonitor configurations = new PeerMonitor(coordinator.members(), clients, coordinator.clocks());
         ScheduledExecutorService thread = thread(resources);
         addresses.update();
-// Copying artifacts can occupy the other thread for minutes.
-ScheduledExecutorService membership = thread(resources);
-repeat(membership, addresses::update, LOOK_SECONDS);
-repeat(thread, care::reconcile, LOOK_SECONDS);
+        // Copying artifacts can occupy the other thread for minutes.
+        ScheduledExecutorService membership = thread(resources);
+        repeat(membership, addresses::update, LOOK_SECONDS);
+        repeat(thread, care::reconcile, LOOK_SECONDS);
         repeat(membership, configurations::poll, COMPARE_SECONDS);
         repeat(membership, configurations::pollFeatureLevels, LOOK_SECONDS);
         repeat(
@@ -65,22 +68,28 @@ repeat(thread, care::reconcile, LOOK_SECONDS);
         PeerService service = new PeerService(
                 (from, wanted) -> hold(care, clients, artifacts, from, wanted),
                 transfers,
-                () -> describe(coordinator.members(), addresses), clock, coordinator.notifications()::shared);
+                () -> describe(coordinator.members(), addresses),
+                clock,
+                coordinator.notifications()::shared);
         return new PeerWiring(catalogue, care, service, clients);
     }
 
     private static Description describe(CoordinatorMembers members, PeerAddresses addresses) {
-    Description.Builder description = Description.newBuilder().setVersion(ProgramVersion.text()).setInventorySha256(members.ownInventory())
-        .setReloadProblem(members.reloadProblems().getOrDefault(members.own(), "")).setConsoleUrl(members.consoles().getOrDefault(members.own(), ""))
-        .setPeer(addresses.ownPeer()).putAllSharedSettings(members.settings());
-    // Without a leader, a new member knows only the names that it was given.
-    if (!members.leaderName().isEmpty() && members.featureLevel() >= FeatureLevel.COORDINATOR_TOKENS) {
-        members.voters().forEach(voter -> description.putVoters(voter.name(), voter.connected()));
+        Description.Builder description = Description.newBuilder()
+                .setVersion(ProgramVersion.text())
+                .setInventorySha256(members.ownInventory())
+                .setReloadProblem(members.reloadProblems().getOrDefault(members.own(), ""))
+                .setConsoleUrl(members.consoles().getOrDefault(members.own(), ""))
+                .setPeer(addresses.ownPeer())
+                .putAllSharedSettings(members.settings());
+        // Without a leader, a new member knows only the names that it was given.
+        if (!members.leaderName().isEmpty() && members.featureLevel() >= FeatureLevel.COORDINATOR_TOKENS) {
+            members.voters().forEach(voter -> description.putVoters(voter.name(), voter.connected()));
+        }
+        return description.build();
     }
-    return description.build();
-}
 
-private static void hold(
+    private static void hold(
             ArtifactReconciler care,
             PeerClients clients,
             ArtifactStore artifacts,

@@ -63,12 +63,12 @@ public final class FeatureLevel {
     public static final int REJOIN = 10;
 
     /** The first level that stores join tokens for coordinators. */
-public static final int COORDINATOR_TOKENS = 10;
+    public static final int COORDINATOR_TOKENS = 10;
 
-/** The first level that stores the operation {@code backup}, and the steps that copy backups. */
-public static final int BACKUPS = 10;
+    /** The first level that stores the operation {@code backup}, and the steps that copy backups. */
+    public static final int BACKUPS = 10;
 
-/** The highest level that this version supports. */
+    /** The highest level that this version supports. */
     public static final int SUPPORTED = COMMANDS;
 
     private FeatureLevel() {}

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.config;
 
-import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.YamlMap;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.config.CoordinatorConfig.FailureDetection;
 import dev.rota.coordinator.config.CoordinatorConfig.Listen;
 import dev.rota.coordinator.config.CoordinatorConfig.Member;
 import dev.rota.coordinator.config.CoordinatorConfig.Tls;
+import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.port.check.NamedCommand;
@@ -23,15 +23,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reads one configuration file. */
 final class ConfigReader {
     private static final Duration DEFAULT_HEARTBEAT = Duration.ofSeconds(5);
     private static final Duration DEFAULT_OBSERVE = Duration.ofSeconds(30);
     private static final Duration DEFAULT_SKEW = Duration.ofSeconds(5);
-    
 
     private final Path file;
 
@@ -58,7 +55,10 @@ final class ConfigReader {
                 "review",
                 "web",
                 "metrics",
-                "releases", "policies", "backups", "clusters");
+                "releases",
+                "policies",
+                "backups",
+                "clusters");
         String name = name(map.require("name"));
         Path data = path(map.require("data"));
         Listen listen = listen(map.require("listen"));
@@ -85,7 +85,7 @@ final class ConfigReader {
         Optional<Listen> metrics = map.get("metrics").map(node -> metrics(node.map()));
         ReleaseSettings releases = new ReleasesReader(this::path, recipes).read(map);
         CopyPolicy.Table copies = CopiesReader.read(map);
-root.problems().throwIfAny();
+        root.problems().throwIfAny();
         return new CoordinatorConfig(
                 name,
                 data,
@@ -103,7 +103,11 @@ root.problems().throwIfAny();
                 notifications,
                 review,
                 web,
-                metrics, releases, copies, file, SharedSettings.digests(map, this::path));
+                metrics,
+                releases,
+                copies,
+                file,
+                SharedSettings.digests(map, this::path));
     }
 
     static String name(YamlNode node) {
@@ -122,12 +126,14 @@ root.problems().throwIfAny();
         return node.oneOf("normal", "fast").equals("fast") ? FailureDetection.FAST : FailureDetection.NORMAL;
     }
 
-static Listen listen(YamlNode node) {
-    String text = node.word();
-    Optional<Listen> listen = Listen.parse(text);
-    if (listen.isEmpty() && !text.isEmpty()) { node.problem("expected host:port, [address]:port for IPv6, found '" + text + "'"); }
-    return listen.orElse(new Listen("", 0));
-}
+    static Listen listen(YamlNode node) {
+        String text = node.word();
+        Optional<Listen> listen = Listen.parse(text);
+        if (listen.isEmpty() && !text.isEmpty()) {
+            node.problem("expected host:port, [address]:port for IPv6, found '" + text + "'");
+        }
+        return listen.orElse(new Listen("", 0));
+    }
 
     private Tls tls(YamlMap map, Path data) {
         Path own = data.resolve("tls");

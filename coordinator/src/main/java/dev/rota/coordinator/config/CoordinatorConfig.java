@@ -1,10 +1,8 @@
 package dev.rota.coordinator.config;
 
-import dev.rota.coordinator.domain.data.CopyPolicy;import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-
 import dev.rota.contract.Recipes;
 import dev.rota.contract.yaml.ConfigException;
+import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.port.check.ClusterChecks;
@@ -19,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The coordinator's configuration, with paths resolved against the file's directory.
@@ -62,7 +62,10 @@ public record CoordinatorConfig(
         ReviewRule review,
         Optional<Web> web,
         Optional<Listen> metrics,
-        ReleaseSettings releases, CopyPolicy.Table copies, Path file, Map<String, String> shared) {
+        ReleaseSettings releases,
+        CopyPolicy.Table copies,
+        Path file,
+        Map<String, String> shared) {
     public CoordinatorConfig {
         coordinators = List.copyOf(coordinators);
         checks = Map.copyOf(checks);
@@ -72,17 +75,20 @@ public record CoordinatorConfig(
 
     /** A host name or address of this host, and a port; port 0 selects a free one. */
     public record Listen(String host, int port) {
-        private static final Pattern HOST_AND_PORT = Pattern.compile("(?:\\[(?<v6>[0-9a-fA-F:.]+)]|(?<host>[^\\[\\]:\\s]+)):(?<port>\\d{1,5})");
+        private static final Pattern HOST_AND_PORT =
+                Pattern.compile("(?:\\[(?<v6>[0-9a-fA-F:.]+)]|(?<host>[^\\[\\]:\\s]+)):(?<port>\\d{1,5})");
 
-/** Reads {@code host:port}, or {@code [address]:port}. */
-public static Optional<Listen> parse(String text) {
-    Matcher m = HOST_AND_PORT.matcher(text);
-    if (!m.matches() || Integer.parseInt(m.group("port")) > 65_535) { return Optional.empty(); }
-    String v6 = m.group("v6");
-    return Optional.of(new Listen(v6 == null ? m.group("host") : v6, Integer.parseInt(m.group("port"))));
-}
+        /** Reads {@code host:port}, or {@code [address]:port}. */
+        public static Optional<Listen> parse(String text) {
+            Matcher m = HOST_AND_PORT.matcher(text);
+            if (!m.matches() || Integer.parseInt(m.group("port")) > 65_535) {
+                return Optional.empty();
+            }
+            String v6 = m.group("v6");
+            return Optional.of(new Listen(v6 == null ? m.group("host") : v6, Integer.parseInt(m.group("port"))));
+        }
 
-/** Resolves the host. */
+        /** Resolves the host. */
         public InetSocketAddress address() throws UnknownHostException {
             return new InetSocketAddress(InetAddress.getAllByName(host)[0], port);
         }

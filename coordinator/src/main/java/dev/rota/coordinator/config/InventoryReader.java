@@ -79,7 +79,9 @@ final class InventoryReader {
                 "quorum",
                 "defaults",
                 "approval",
-                "rehearsal", "review", "backups");
+                "rehearsal",
+                "review",
+                "backups");
         Optional<Recipe> product =
                 map.get("recipe").filter(YamlNode::isScalar).flatMap(n -> recipes.flatMap(all -> all.find(n.string())));
         List<Node> members =

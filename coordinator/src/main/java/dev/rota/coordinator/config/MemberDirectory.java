@@ -1,19 +1,19 @@
 package dev.rota.coordinator.config;
-import java.io.IOException;
 
-import java.util.Collection;
-import java.nio.file.Files;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import dev.rota.input.YamlFiles;
 import dev.rota.contract.yaml.YamlNode;
-import dev.rota.enrollment.YamlText;
 import dev.rota.coordinator.config.CoordinatorConfig.Member;
 import dev.rota.enrollment.IdentityFiles;
+import dev.rota.enrollment.YamlText;
+import dev.rota.input.YamlFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The addresses of the coordinators: those in the configuration, and those that this coordinator has learned. The learned ones are kept in
@@ -51,8 +51,11 @@ public final class MemberDirectory {
     public static void store(Path data, Collection<Member> members) throws IOException {
         StringBuilder text = new StringBuilder("# Rota maintains this file.\n");
         for (Member member : members) {
-            text.append("- {name: %s, address: %s, peer: %s}\n".formatted(
-                    YamlText.quoted(member.name()), YamlText.quoted(member.address()), YamlText.quoted(member.peer())));
+            text.append("- {name: %s, address: %s, peer: %s}\n"
+                    .formatted(
+                            YamlText.quoted(member.name()),
+                            YamlText.quoted(member.address()),
+                            YamlText.quoted(member.peer())));
         }
         IdentityFiles.replace(data.resolve(FILE), members.isEmpty() ? text + "[]\n" : text.toString(), "rw-r--r--");
     }
@@ -67,17 +70,25 @@ public final class MemberDirectory {
 
     /** Records a coordinator's addresses, unless they are configured. Returns whether anything has changed. */
     public synchronized boolean learn(Member member) throws IOException {
-        if (learned.contains(member) || configured.stream().anyMatch(known -> known.name().equals(member.name()))) { return false; }
-        return replace(Stream.concat(learned.stream().filter(known -> !known.name().equals(member.name())), Stream.of(member)).toList());
+        if (learned.contains(member)
+                || configured.stream().anyMatch(known -> known.name().equals(member.name()))) {
+            return false;
+        }
+        return replace(Stream.concat(
+                        learned.stream().filter(known -> !known.name().equals(member.name())), Stream.of(member))
+                .toList());
     }
 
     /** Forgets the learned addresses of all other names. Returns whether anything has changed. */
     public synchronized boolean retain(Predicate<String> names) throws IOException {
-        return replace(learned.stream().filter(member -> names.test(member.name())).toList());
+        return replace(
+                learned.stream().filter(member -> names.test(member.name())).toList());
     }
 
     private boolean replace(List<Member> next) throws IOException {
-        if (next.equals(learned)) { return false; }
+        if (next.equals(learned)) {
+            return false;
+        }
         store(data, next);
         learned = next;
         return true;

@@ -1,27 +1,27 @@
 package dev.rota.coordinator.config;
 
 import dev.rota.contract.Digest;
-import java.nio.file.Files;
-import java.util.function.Function;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.enrollment.YamlText;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Dump;
 import org.snakeyaml.engine.v2.api.DumpSettings;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.FlowStyle;
-import java.io.IOException;
-import java.nio.file.FileVisitOption;
-import java.io.UncheckedIOException;
 
 /** The part of the configuration that must be the same on all coordinators, because the leader's applies. */
 public final class SharedSettings {
@@ -45,11 +45,17 @@ public final class SharedSettings {
     }
 
     private static String canonical(YamlNode node) {
-        if (node.isList()) { return node.list(SharedSettings::canonical).toString(); }
-        if (!node.isMap()) { return YamlText.quoted(node.string()); }
+        if (node.isList()) {
+            return node.list(SharedSettings::canonical).toString();
+        }
+        if (!node.isMap()) {
+            return YamlText.quoted(node.string());
+        }
         YamlMap map = node.map();
         Map<String, String> sorted = new TreeMap<>();
-        map.keys().forEach(key -> sorted.put(key, map.get(key).map(SharedSettings::canonical).orElse("")));
+        map.keys()
+                .forEach(key -> sorted.put(
+                        key, map.get(key).map(SharedSettings::canonical).orElse("")));
         return map.keys().equals(List.of("file")) ? "file" : sorted.toString();
     }
 
@@ -58,7 +64,10 @@ public final class SharedSettings {
             StringBuilder listing = new StringBuilder();
             for (Path file : tree(directory)) {
                 if (Files.isRegularFile(file)) {
-                    listing.append(directory.relativize(file)).append(' ').append(Digest.sha256(Files.readAllBytes(file))).append('\n');
+                    listing.append(directory.relativize(file))
+                            .append(' ')
+                            .append(Digest.sha256(Files.readAllBytes(file)))
+                            .append('\n');
                 }
             }
             return listing.toString();
@@ -70,7 +79,9 @@ public final class SharedSettings {
     /** A file, or a directory and its content, in order and without hidden files. */
     public static List<Path> tree(Path root) throws IOException {
         try (Stream<Path> files = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
-            return files.filter(file -> !("/" + root.relativize(file)).contains("/.")).sorted().toList();
+            return files.filter(file -> !("/" + root.relativize(file)).contains("/."))
+                    .sorted()
+                    .toList();
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -79,7 +90,9 @@ public final class SharedSettings {
     /** A configuration without some of its top-level keys. The comments and the layout of the rest stay. */
     public static String without(String text, Set<String> keys) {
         YamlMap map = YamlDocument.parse(text, "").map();
-        if (!map.keys().stream().allMatch(key -> map.at(key).endsWith(":1"))) { return without(inBlockStyle(text), keys); }
+        if (!map.keys().stream().allMatch(key -> map.at(key).endsWith(":1"))) {
+            return without(inBlockStyle(text), keys);
+        }
         Map<String, String> keyAt = new HashMap<>();
         map.keys().forEach(key -> keyAt.put(map.at(key), key));
 
@@ -90,7 +103,9 @@ public final class SharedSettings {
             String key = keyAt.get(":" + ++number + ":1");
             removing = key == null ? removing : keys.contains(key);
             boolean marker = line.matches("(---|\\.\\.\\.)(\\s.*)?|%.*");
-            if (!marker && (!removing || line.startsWith("#"))) { kept.append(line).append('\n'); }
+            if (!marker && (!removing || line.startsWith("#"))) {
+                kept.append(line).append('\n');
+            }
         }
         return kept.toString();
     }
@@ -98,6 +113,9 @@ public final class SharedSettings {
     /** For a file that is indented as a whole, or written as JSON. */
     private static String inBlockStyle(String text) {
         Object content = new Load(LoadSettings.builder().build()).loadFromString(text);
-        return new Dump(DumpSettings.builder().setDefaultFlowStyle(FlowStyle.BLOCK).build()).dumpToString(content);
+        return new Dump(DumpSettings.builder()
+                        .setDefaultFlowStyle(FlowStyle.BLOCK)
+                        .build())
+                .dumpToString(content);
     }
 }

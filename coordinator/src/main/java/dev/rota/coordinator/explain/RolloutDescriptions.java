@@ -30,7 +30,7 @@ public final class RolloutDescriptions {
             case PATCH -> "the operating system update of " + p.cluster();
             case RECONFIGURE -> "the reconfiguration of " + p.cluster();
             case BACKUP -> "the backup of " + p.cluster();
-case RESTART -> "the restart of " + p.cluster();
+            case RESTART -> "the restart of " + p.cluster();
             case RESTORE ->
                 p.rejoins()
                         ? "the rejoining of " + NameLists.text(p.hops().get(0).detached()) + " in " + p.cluster()

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.history;
 
-import dev.rota.internal.CopyFacts;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
@@ -36,6 +35,7 @@ import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.internal.CopyFacts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -161,12 +161,21 @@ public final class RolloutHistory {
     }
 
     /** Whether a backup is gone with the node's machine, and no rollout has copied it. */
-private static boolean lost(CoordinatorState all, String hop, String node, RollbackSource.Backup backup) {
-return all.registry().inventory().replacedAt(node).filter(backup.at()::isBefore).isPresent() && !copied(all, hop, backup); }
+    private static boolean lost(CoordinatorState all, String hop, String node, RollbackSource.Backup backup) {
+        return all.registry()
+                        .inventory()
+                        .replacedAt(node)
+                        .filter(backup.at()::isBefore)
+                        .isPresent()
+                && !copied(all, hop, backup);
+    }
 
-/** Whether a rollout has copied this backup to a repository. */
-public static boolean copied(CoordinatorState all, String hop, RollbackSource.Backup backup) {
-return all.inOrder().stream().flatMap(r -> r.history().stream()).anyMatch(step -> backup.sha256().equals(step.facts().get(CopyFacts.copied(hop)))); }
+    /** Whether a rollout has copied this backup to a repository. */
+    public static boolean copied(CoordinatorState all, String hop, RollbackSource.Backup backup) {
+        return all.inOrder().stream()
+                .flatMap(r -> r.history().stream())
+                .anyMatch(step -> backup.sha256().equals(step.facts().get(CopyFacts.copied(hop))));
+    }
 
     private static Set<String> bypassed(RolloutState state) {
         return Stream.concat(

@@ -53,7 +53,7 @@ public final class RaftJournal implements Journal {
 
     private final Path path;
     private final String name;
-    
+
     private final JournalLimits limits;
     private final ResponseTimeouts overdue;
     private final Function<JournalDirectory, JournalFiles> disk;
@@ -61,7 +61,7 @@ public final class RaftJournal implements Journal {
     private final AtomicReference<@Nullable Throwable> halted = new AtomicReference<>();
     private final CompletableFuture<Void> leads = new CompletableFuture<>();
     private volatile Optional<JournalPeers> peers;
-private volatile @Nullable Listener listener;
+    private volatile @Nullable Listener listener;
     private volatile @Nullable Running running;
     private volatile @Nullable JournalDirectory directory;
     private volatile boolean closed;
@@ -107,11 +107,11 @@ private volatile @Nullable Listener listener;
         private final RosterChanges changes;
         private final RaftStack stack;
         /** The last record that the listener had when this was opened. A replay does not deliver it again. */
-private final long delivered = committed;
+        private final long delivered = committed;
 
-private volatile boolean replaced;
-private long applied;
-private long markedTerm;
+        private volatile boolean replaced;
+        private long applied;
+        private long markedTerm;
         private long bytesAtSnapshot;
 
         Running(RecordLog records, Membership membership) throws Exception {
@@ -164,9 +164,11 @@ private long markedTerm;
         @Override
         public void apply(long index, LogRecord record) throws IOException {
             Frame frame = Frame.parse(record.payload());
-applied = index;
-if (index <= delivered && frame.kind() != Frame.Kind.ROSTER) { return; }
-switch (frame.kind()) {
+            applied = index;
+            if (index <= delivered && frame.kind() != Frame.Kind.ROSTER) {
+                return;
+            }
+            switch (frame.kind()) {
                 case ENTRY -> deliver(to -> to.committed(index, frame.payload()));
                 case ROSTER -> {
                     membership.committed(index, frame.roster());
@@ -190,16 +192,22 @@ switch (frame.kind()) {
 
         @Override
         public void restore(Snapshot snapshot) {
-            if (delivered == 0 || snapshot.index() > delivered) { deliver(to -> to.restore(snapshot.state())); }
+            if (delivered == 0 || snapshot.index() > delivered) {
+                deliver(to -> to.restore(snapshot.state()));
+            }
             membership.restored(snapshot.roster());
             term = Math.max(term, snapshot.term());
             applied = snapshot.index();
-committed = Math.max(delivered, applied);
+            committed = Math.max(delivered, applied);
             changes.electorate();
         }
 
         @Override
-        public void failed(Throwable cause) { if (!replaced) { halt(cause); } }
+        public void failed(Throwable cause) {
+            if (!replaced) {
+                halt(cause);
+            }
+        }
 
         @Override
         public Rpc.Introduction introduction() {
@@ -300,52 +308,54 @@ committed = Math.max(delivered, applied);
     }
 
     /**
- * Changes the other members' addresses. A member that was alone opens its port for them, which costs it one election.
- *
- * @throws JournalException if the port cannot be opened; the member then continues alone
- */
-public synchronized void connect(JournalPeers next) throws JournalException {
-    Running current = running;
-    if (current == null || closed || halted.get() != null) { throw new JournalException("journal " + path + ": not open"); }
-    if (peers.isPresent()) {
-        peers = Optional.of(next);
-        current.stack.discover(next);
-        return;
-    }
-    try {
-        reopen(Optional.of(next));
-    } catch (JournalException refused) {
-        try {
-            reopen(Optional.empty());
-        } catch (JournalException lost) {
-            halt(lost);
+     * Changes the other members' addresses. A member that was alone opens its port for them, which costs it one election.
+     *
+     * @throws JournalException if the port cannot be opened; the member then continues alone
+     */
+    public synchronized void connect(JournalPeers next) throws JournalException {
+        Running current = running;
+        if (current == null || closed || halted.get() != null) {
+            throw new JournalException("journal " + path + ": not open");
         }
-        throw refused;
+        if (peers.isPresent()) {
+            peers = Optional.of(next);
+            current.stack.discover(next);
+            return;
+        }
+        try {
+            reopen(Optional.of(next));
+        } catch (JournalException refused) {
+            try {
+                reopen(Optional.empty());
+            } catch (JournalException lost) {
+                halt(lost);
+            }
+            throw refused;
+        }
     }
-}
 
-private void reopen(Optional<JournalPeers> next) throws JournalException {
-    Running before = Objects.requireNonNull(running);
-    if (!before.replaced) {
-        before.replaced = true;
-        closeRunning();
+    private void reopen(Optional<JournalPeers> next) throws JournalException {
+        Running before = Objects.requireNonNull(running);
+        if (!before.replaced) {
+            before.replaced = true;
+            closeRunning();
+        }
+        if (leader) {
+            leader = false;
+            deliver(to -> to.leadership(false, term));
+        }
+        peers = next;
+        try {
+            Running starting = open(disk.apply(Objects.requireNonNull(directory)));
+            running = starting;
+            starting.stack.connect();
+        } catch (Exception e) {
+            Throwable cause = FailureText.root(e);
+            throw new JournalException("journal " + path + ": cannot reopen: " + FailureText.describe(cause), cause);
+        }
     }
-    if (leader) {
-        leader = false;
-        deliver(to -> to.leadership(false, term));
-    }
-    peers = next;
-    try {
-        Running starting = open(disk.apply(Objects.requireNonNull(directory)));
-        running = starting;
-        starting.stack.connect();
-    } catch (Exception e) {
-        Throwable cause = FailureText.root(e);
-        throw new JournalException("journal " + path + ": cannot reopen: " + FailureText.describe(cause), cause);
-    }
-}
 
-private Running open(JournalFiles files) throws Exception {
+    private Running open(JournalFiles files) throws Exception {
         Tombstone.check(files, path.toString());
         boolean known = files.names().contains(MemberIdentity.FILE);
         RecordLog records = RecordLog.open(files, limits.segmentBytes());

@@ -150,16 +150,18 @@ final class RaftStack implements AutoCloseable {
     }
 
     /** Changes the addresses at which this member searches for the others. */
-void discover(JournalPeers peers) {
-    TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
-    discovery.setInitialHosts(resolved(peers));
-}
+    void discover(JournalPeers peers) {
+        TCPPING discovery = channel.getProtocolStack().findProtocol(TCPPING.class);
+        discovery.setInitialHosts(resolved(peers));
+    }
 
-private static List<InetSocketAddress> resolved(JournalPeers peers) {
-    return peers.addresses().values().stream().filter(address -> !address.isUnresolved()).toList();
-}
+    private static List<InetSocketAddress> resolved(JournalPeers peers) {
+        return peers.addresses().values().stream()
+                .filter(address -> !address.isUnresolved())
+                .toList();
+    }
 
-/** Replays the records known to be committed on this thread, then joins the cluster. The role is determined later. */
+    /** Replays the records known to be committed on this thread, then joins the cluster. The role is determined later. */
     void connect() throws Exception {
         channel.connect(cluster);
     }

@@ -1,8 +1,9 @@
 package dev.rota.coordinator.metrics;
 
-import dev.rota.coordinator.runtime.loop.ClusterConfig;
-import dev.rota.coordinator.runtime.agents.CopyMonitor;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.runtime.agents.CopyMonitor;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+
 /** The state of the copies of backups, for the clusters that have a repository. */
 public final class CopyGauges {
     private final ClusterConfig config;
@@ -17,7 +18,9 @@ public final class CopyGauges {
         for (Inventory.Cluster cluster : config.inventory().clusters()) {
             for (String node : cluster.nodeNames()) {
                 copies.status(cluster.name(), node).ifPresent(status -> {
-                    status.newest().ifPresent(at -> values.add(GaugeFamily.COPY_TIME, (double) at.getEpochSecond(), cluster.name(), node));
+                    status.newest()
+                            .ifPresent(at -> values.add(
+                                    GaugeFamily.COPY_TIME, (double) at.getEpochSecond(), cluster.name(), node));
                     values.add(GaugeFamily.COPY_PROBLEM, status.problem().isPresent() ? 1 : 0, cluster.name(), node);
                 });
             }

@@ -20,14 +20,16 @@ public final class Exposition {
     private final EventMetrics events;
     private final ClusterGauges clusters;
     private final CopyGauges copies;
-private final CertificateGauges certificates;
+    private final CertificateGauges certificates;
 
     public Exposition(
             String version,
             Health health,
             EventMetrics events,
-            ClusterGauges clusters, CopyGauges copies, CertificateGauges certificates) {
-this.copies = copies;
+            ClusterGauges clusters,
+            CopyGauges copies,
+            CertificateGauges certificates) {
+        this.copies = copies;
         this.health = health;
         this.events = events;
         this.clusters = clusters;
@@ -46,7 +48,7 @@ this.copies = copies;
         // A follower has no agents and may lag, so its view of the clusters would raise false alerts.
         if (leads) {
             clusters.addTo(gauges);
-copies.addTo(gauges);
+            copies.addTo(gauges);
         }
         MetricSnapshots.Builder all = MetricSnapshots.builder().metricSnapshot(build.collect());
         gauges.snapshots().forEach(all::metricSnapshot);

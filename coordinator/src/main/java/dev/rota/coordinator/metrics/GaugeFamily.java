@@ -9,9 +9,17 @@ enum GaugeFamily {
     HEALTHY("rota_healthy", "1 if the event loop of this coordinator runs, otherwise 0."),
     CERTIFICATE_EXPIRY(
             "rota_certificate_expiry_timestamp_seconds", "When the first certificate of a kind expires.", "kind"),
-    COPY_TIME("rota_backup_copy_timestamp_seconds", "When the newest backup of a node that is in its repository was made.", "cluster", "node"),
-COPY_PROBLEM("rota_backup_copy_problem", "1 if a node cannot read its repository, or its copies have failed or are old, otherwise 0.", "cluster", "node"),
-AGENTS_CONFIGURED("rota_agents_configured", "Nodes in the inventory.", "cluster"),
+    COPY_TIME(
+            "rota_backup_copy_timestamp_seconds",
+            "When the newest backup of a node that is in its repository was made.",
+            "cluster",
+            "node"),
+    COPY_PROBLEM(
+            "rota_backup_copy_problem",
+            "1 if a node cannot read its repository, or its copies have failed or are old, otherwise 0.",
+            "cluster",
+            "node"),
+    AGENTS_CONFIGURED("rota_agents_configured", "Nodes in the inventory.", "cluster"),
     AGENTS_CONNECTED("rota_agents_connected", "Nodes whose agent is connected.", "cluster"),
     NODES_SERVING("rota_nodes_serving", "Nodes that are connected, healthy and in service.", "cluster"),
     ROLLOUTS("rota_rollouts", "Rollouts in the retained history.", "cluster", "state"),

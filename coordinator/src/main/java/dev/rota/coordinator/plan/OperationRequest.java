@@ -36,7 +36,7 @@ public sealed interface OperationRequest {
 
         R backup(Backup request) throws X;
 
-R reconfigure(Reconfigure request) throws X;
+        R reconfigure(Reconfigure request) throws X;
 
         R reload(Reload request) throws X;
 
@@ -114,15 +114,19 @@ R reconfigure(Reconfigure request) throws X;
     }
 
     /** Back up the nodes. */
-record Backup() implements OperationRequest {
-@Override
-public OperationKind kind() { return OperationKind.BACKUP; }
+    record Backup() implements OperationRequest {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.BACKUP;
+        }
 
-@Override
-public <R, X extends Exception> R accept(Visitor<R, X> visitor) throws X { return visitor.backup(this); }
-}
+        @Override
+        public <R, X extends Exception> R accept(Visitor<R, X> visitor) throws X {
+            return visitor.backup(this);
+        }
+    }
 
-/** Restart the nodes. */
+    /** Restart the nodes. */
     record Restart() implements OperationRequest {
         @Override
         public OperationKind kind() {

@@ -58,7 +58,8 @@ public final class RecipeChange {
         }
         return steps(batch)
                 .filter(step -> step.acts()
-                        && !step.phase().runsCommand() && !step.phase().copies()
+                        && !step.phase().runsCommand()
+                        && !step.phase().copies()
                         && plan.safeguards().neighbours().stream()
                                 .noneMatch(n -> n.phases().contains(step.phase()))
                         && !plan.bySystem(step.phase(), step.undo())

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.port;
 
-import java.util.Map;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -43,7 +43,9 @@ public interface ArtifactPeers {
             int featureLevel,
             String reloadProblem,
             String version,
-            String consoleUrl, String peer, Map<String, String> sharedSettings) {}
+            String consoleUrl,
+            String peer,
+            Map<String, String> sharedSettings) {}
 
     /** Requests a coordinator's description. Fails with an {@link IOException}. */
     CompletableFuture<Description> describe(String coordinator);

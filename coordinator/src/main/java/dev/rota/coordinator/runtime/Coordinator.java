@@ -1,7 +1,5 @@
 package dev.rota.coordinator.runtime;
-import dev.rota.coordinator.runtime.planning.CopiedBackups;
 
-import dev.rota.coordinator.runtime.agents.CopyMonitor;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -33,6 +31,7 @@ import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.agents.CopyMonitor;
 import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
 import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
@@ -81,6 +80,7 @@ import dev.rota.coordinator.runtime.monitoring.Prober;
 import dev.rota.coordinator.runtime.notification.Announcements;
 import dev.rota.coordinator.runtime.notification.Notifier;
 import dev.rota.coordinator.runtime.planning.AdmissionCheck;
+import dev.rota.coordinator.runtime.planning.CopiedBackups;
 import dev.rota.coordinator.runtime.planning.Finalizations;
 import dev.rota.coordinator.runtime.planning.ImageSurveys;
 import dev.rota.coordinator.runtime.planning.NeighbourSurveys;
@@ -151,7 +151,7 @@ public final class Coordinator implements AutoCloseable {
     private final ClockSkewMonitor clocks;
     private final StepLogs logs;
     private final AgentQueries agentQueries;
-private final CopyMonitor copies;
+    private final CopyMonitor copies;
     private final ModuleMonitor moduleWatch;
     private final SilentAgentMonitor silentAgents;
     private final WaitMonitor waits;
@@ -309,8 +309,8 @@ private final CopyMonitor copies;
                         .or(() -> config.recipes().find(plan.product())),
                 rota::observeGate,
                 new ScriptedSteps(rechecks, proposer, changes, clock));
-dispatcher.copyTo(config::copies);
-this.copies = new CopyMonitor(state, config, agents, agentQueries, clock);
+        dispatcher.copyTo(config::copies);
+        this.copies = new CopyMonitor(state, config, agents, agentQueries, clock);
         this.commands = new CommandExecutor(config, agents, links, checks, logs, replica, watchers, clock);
         StepResultReceiver results =
                 new StepResultReceiver(nodes, replica, links, logs, watchers, clock, changes::propose, post::execute);
@@ -441,7 +441,10 @@ this.copies = new CopyMonitor(state, config, agents, agentQueries, clock);
                 revisions,
                 proposer,
                 observer,
-                system -> new PlannerFactory(agentQueries, new CopiedBackups(config, copies), system,
+                system -> new PlannerFactory(
+                        agentQueries,
+                        new CopiedBackups(config, copies),
+                        system,
                         store::find,
                         new NeighbourSurveys(state, config, revisions, observer, preconditions, clock)),
                 new ImageSurveys(agentQueries, store),
@@ -694,9 +697,13 @@ this.copies = new CopyMonitor(state, config, agents, agentQueries, clock);
     }
 
     /** Queries agents for backups and modules. */
-    public AgentQueries agentQueries() { return agentQueries; }
+    public AgentQueries agentQueries() {
+        return agentQueries;
+    }
 
-public CopyMonitor copies() { return copies; }
+    public CopyMonitor copies() {
+        return copies;
+    }
 
     /** Detects module drift. */
     public ModuleMonitor moduleWatch() {

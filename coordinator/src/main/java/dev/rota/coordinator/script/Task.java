@@ -104,10 +104,12 @@ public sealed interface Task {
                         }
 
                         @Override
-public String backup(OperationRequest.Backup r) { return cluster(); }
+                        public String backup(OperationRequest.Backup r) {
+                            return cluster();
+                        }
 
-@Override
-public String reconfigure(OperationRequest.Reconfigure r) {
+                        @Override
+                        public String reconfigure(OperationRequest.Reconfigure r) {
                             return cluster();
                         }
 

@@ -121,15 +121,24 @@ public final class Authority {
     }
 
     /** Like {@link #issueCoordinator}, for a key that its holder generated. Returns the certificate as PEM. */
-public String certifyCoordinator(String name, List<String> addresses, PublicKey holder) {
-    try {
-        return RotaCertificates.pem(Certificates.issue(certificate, key, new Identity.Coordinator(name), addresses, holder, clock.now(), certificate.getNotAfter().toInstant(), KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth));
-    } catch (GeneralSecurityException | IOException e) {
-        throw new IllegalStateException("cannot issue the certificate of coordinator " + name, e);
+    public String certifyCoordinator(String name, List<String> addresses, PublicKey holder) {
+        try {
+            return RotaCertificates.pem(Certificates.issue(
+                    certificate,
+                    key,
+                    new Identity.Coordinator(name),
+                    addresses,
+                    holder,
+                    clock.now(),
+                    certificate.getNotAfter().toInstant(),
+                    KeyPurposeId.id_kp_serverAuth,
+                    KeyPurposeId.id_kp_clientAuth));
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("cannot issue the certificate of coordinator " + name, e);
+        }
     }
-}
 
-public X509Certificate certificate() {
+    public X509Certificate certificate() {
         return certificate;
     }
 

@@ -32,6 +32,8 @@ public final class Names {
         return name;
     }
 
-/** Whether this is a host name or an IP address, without a port. */
-public static boolean isHost(String text) { return text.matches("[A-Za-z0-9._-]{1,253}|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*"); }
+    /** Whether this is a host name or an IP address, without a port. */
+    public static boolean isHost(String text) {
+        return text.matches("[A-Za-z0-9._-]{1,253}|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*");
+    }
 }

@@ -1,12 +1,9 @@
 package dev.rota.coordinator.service;
 
-import dev.rota.coordinator.domain.data.CopyPolicy;
-import java.util.Set;
-import java.util.TreeMap;
-import dev.rota.coordinator.runtime.agents.CopyMonitor;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
-import dev.rota.coordinator.runtime.agents.AgentQueries;
+import dev.rota.coordinator.runtime.agents.CopyMonitor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
@@ -19,7 +16,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -52,12 +51,18 @@ public final class BackupService {
                 throw new Refusal(
                         Refusal.Kind.NOT_FOUND, RefusalCode.NO_NODE, "there is no node or cluster '" + subject + "'");
             }
-            CompletableFuture<SortedMap<String, dev.rota.wire.agent.v1.BackupList>> lists = CompletableFuture.completedFuture(new TreeMap<>());
-for (String cluster : Set.copyOf(clusterOf.values())) {
-    List<String> nodes = clusterOf.keySet().stream().filter(node -> cluster.equals(clusterOf.get(node))).toList();
-    lists = lists.thenCombine(copies.list(cluster, nodes), (all, more) -> { all.putAll(more); return all; });
-}
-return gate.respond(lists, all -> view(clusterOf, all));
+            CompletableFuture<SortedMap<String, dev.rota.wire.agent.v1.BackupList>> lists =
+                    CompletableFuture.completedFuture(new TreeMap<>());
+            for (String cluster : Set.copyOf(clusterOf.values())) {
+                List<String> nodes = clusterOf.keySet().stream()
+                        .filter(node -> cluster.equals(clusterOf.get(node)))
+                        .toList();
+                lists = lists.thenCombine(copies.list(cluster, nodes), (all, more) -> {
+                    all.putAll(more);
+                    return all;
+                });
+            }
+            return gate.respond(lists, all -> view(clusterOf, all));
         });
     }
 
@@ -82,9 +87,18 @@ return gate.respond(lists, all -> view(clusterOf, all));
                                 .setPath(b.getPath())
                                 .setSizeBytes(b.getSizeBytes())
                                 .setKeepUntil(b.getKeepUntil()));
-                list.getCopiesList().forEach(copy -> all.addCopiesBuilder().setBackup(view(cluster, copy.getBackup())).setSnapshot(copy.getSnapshot()).setForeign(copy.getForeign()).setRepository(config.copies(cluster).map(CopyPolicy::repository).orElse("")));
-if (!list.getRepositoryProblem().isEmpty()) { problems.add(node + " cannot list its copies: " + list.getRepositoryProblem()); }
-list.getProblemsList().forEach(p -> problems.add(node + ": " + p));
+                list.getCopiesList()
+                        .forEach(copy -> all.addCopiesBuilder()
+                                .setBackup(view(cluster, copy.getBackup()))
+                                .setSnapshot(copy.getSnapshot())
+                                .setForeign(copy.getForeign())
+                                .setRepository(config.copies(cluster)
+                                        .map(CopyPolicy::repository)
+                                        .orElse("")));
+                if (!list.getRepositoryProblem().isEmpty()) {
+                    problems.add(node + " cannot list its copies: " + list.getRepositoryProblem());
+                }
+                list.getProblemsList().forEach(p -> problems.add(node + ": " + p));
             }
         });
         return all.addAllProblems(problems).build();

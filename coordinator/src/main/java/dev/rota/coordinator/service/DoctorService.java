@@ -1,8 +1,5 @@
 package dev.rota.coordinator.service;
 
-import java.util.stream.Stream;
-import dev.rota.coordinator.runtime.doctor.CopyDoctor;
-import dev.rota.coordinator.runtime.doctor.FailoverDoctor;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
@@ -15,8 +12,10 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.access.CertificateExpiry;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.doctor.CalendarDoctor;
+import dev.rota.coordinator.runtime.doctor.CopyDoctor;
 import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
+import dev.rota.coordinator.runtime.doctor.FailoverDoctor;
 import dev.rota.coordinator.runtime.doctor.ManualRepairs;
 import dev.rota.coordinator.runtime.doctor.Repairs;
 import dev.rota.coordinator.runtime.doctor.RunDoctor;
@@ -41,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Diagnoses and repairs clusters. See {@link OperatorApi} for the contract. */
 public final class DoctorService {
@@ -57,8 +57,8 @@ public final class DoctorService {
     private final ServiceDoctor service;
     private final CalendarDoctor calendar;
     private final RunDoctor runs;
-private final FailoverDoctor failover;
-private final CopyDoctor copies;
+    private final FailoverDoctor failover;
+    private final CopyDoctor copies;
     private final CertificateExpiry certificates;
     private final DriftAcceptance acceptance;
     private final ManualRepairs manualRepairs;
@@ -76,7 +76,10 @@ private final CopyDoctor copies;
             Doctor doctor,
             ServiceDoctor service,
             CalendarDoctor calendar,
-            RunDoctor runs, FailoverDoctor failover, CopyDoctor copies, CertificateExpiry certificates,
+            RunDoctor runs,
+            FailoverDoctor failover,
+            CopyDoctor copies,
+            CertificateExpiry certificates,
             DriftAcceptance acceptance,
             ManualRepairs manualRepairs,
             CoordinatorViews members,
@@ -93,8 +96,8 @@ private final CopyDoctor copies;
         this.service = service;
         this.calendar = calendar;
         this.runs = runs;
-this.failover = failover;
-this.copies = copies;
+        this.failover = failover;
+        this.copies = copies;
         this.certificates = certificates;
         this.acceptance = acceptance;
         this.manualRepairs = manualRepairs;
@@ -123,8 +126,11 @@ this.copies = copies;
         List<Inventory.Cluster> clusters = Futures.unchecked(() -> clusters(cluster));
         List<CompletableFuture<ServiceDoctor.Result>> surveys =
                 clusters.stream().map(c -> service.examine(c, callerWaits)).toList();
-        List<CompletableFuture<ServiceDoctor.Result>> results = Stream.concat(surveys.stream(), clusters.stream().map(copies::examine)).toList();
-CompletableFuture<Diagnosis.Builder> found = gate.respond(CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new)), done -> {
+        List<CompletableFuture<ServiceDoctor.Result>> results = Stream.concat(
+                        surveys.stream(), clusters.stream().map(copies::examine))
+                .toList();
+        CompletableFuture<Diagnosis.Builder> found =
+                gate.respond(CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new)), done -> {
                     Diagnosis.Builder b = Futures.unchecked(() -> diagnose(cluster)).toBuilder();
                     results.stream().map(CompletableFuture::join).forEach(result -> {
                         result.findings().forEach(f -> b.addProblems(problem(f)));
@@ -147,7 +153,7 @@ CompletableFuture<Diagnosis.Builder> found = gate.respond(CompletableFuture.allO
         clusters(cluster).forEach(c -> {
             doctor.cluster(c).forEach(f -> b.addProblems(problem(f)));
             calendar.cluster(c).forEach(f -> b.addProblems(problem(f)));
-failover.agents(c).ifPresent(f -> b.addProblems(problem(f)));
+            failover.agents(c).ifPresent(f -> b.addProblems(problem(f)));
         });
         runs.findings(cluster).forEach(f -> b.addProblems(problem(f)));
         certificates.findings().stream()
@@ -161,7 +167,7 @@ failover.agents(c).ifPresent(f -> b.addProblems(problem(f)));
             doctor.gone().forEach(f -> b.addProblems(problem(f)));
             members.all().forEach(c -> outOfStep(c).ifPresent(b::addProblems));
             failover.voters().ifPresent(f -> b.addProblems(problem(f)));
-b.addAllProblems(notifications.problems());
+            b.addAllProblems(notifications.problems());
         }
         return b.build();
     }

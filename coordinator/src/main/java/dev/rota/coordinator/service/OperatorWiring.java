@@ -1,7 +1,5 @@
 package dev.rota.coordinator.service;
 
-import dev.rota.coordinator.runtime.doctor.CopyDoctor;
-import dev.rota.coordinator.runtime.doctor.FailoverDoctor;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -14,6 +12,8 @@ import dev.rota.coordinator.runtime.advice.check.ControlCheck;
 import dev.rota.coordinator.runtime.advice.check.PlanCheck;
 import dev.rota.coordinator.runtime.advice.check.RemedyCheck;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.doctor.CopyDoctor;
+import dev.rota.coordinator.runtime.doctor.FailoverDoctor;
 import dev.rota.coordinator.runtime.doctor.RunDoctor;
 import dev.rota.coordinator.runtime.inventory.TestAccounts;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -161,7 +161,10 @@ public final class OperatorWiring {
                         c.newDoctor(),
                         c.newServiceDoctor(),
                         c.newCalendarDoctor(),
-                        new RunDoctor(state, c.standingScripts(), c.advanceChecks()), new FailoverDoctor(c.members(), c.agents()), new CopyDoctor(config, c.copies()), new CertificateExpiry(state, c.members(), c.announcements(), clock),
+                        new RunDoctor(state, c.standingScripts(), c.advanceChecks()),
+                        new FailoverDoctor(c.members(), c.agents()),
+                        new CopyDoctor(config, c.copies()),
+                        new CertificateExpiry(state, c.members(), c.announcements(), clock),
                         c.newAcceptance(),
                         c.newManualRepairs(),
                         coordinators,

@@ -65,9 +65,11 @@ public final class RequestGate {
 
     /** Serves a caller who has the role, on the leader; any refusal fails the future. */
     public <T> CompletableFuture<T> call(Identity caller, Role role, Handler<CompletableFuture<T>> handler) {
-        try { String by = authorize(caller, role);
-requireLeader();
-return handler.serve(by); } catch (Refusal e) {
+        try {
+            String by = authorize(caller, role);
+            requireLeader();
+            return handler.serve(by);
+        } catch (Refusal e) {
             return CompletableFuture.failedFuture(e);
         }
     }
@@ -83,7 +85,19 @@ return handler.serve(by); } catch (Refusal e) {
     }
 
     /** A read that any member answers while there is no leader to redirect to. {@code view} learns whether a majority confirmed it. */
-public <T> CompletableFuture<T> readEvenIfStale(Identity caller, Function<Boolean, T> view) {
-try { authorize(caller, Role.VIEWER); } catch (Refusal e) { return CompletableFuture.failedFuture(e); }
-return respond(reads.fresh().thenApply(done -> true).exceptionallyCompose(failure -> Futures.cause(failure) instanceof Refusal r && r.leader().isEmpty() ? CompletableFuture.completedFuture(false) : CompletableFuture.failedFuture(failure)), view); }
+    public <T> CompletableFuture<T> readEvenIfStale(Identity caller, Function<Boolean, T> view) {
+        try {
+            authorize(caller, Role.VIEWER);
+        } catch (Refusal e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        return respond(
+                reads.fresh()
+                        .thenApply(done -> true)
+                        .exceptionallyCompose(failure -> Futures.cause(failure) instanceof Refusal r
+                                        && r.leader().isEmpty()
+                                ? CompletableFuture.completedFuture(false)
+                                : CompletableFuture.failedFuture(failure)),
+                view);
+    }
 }

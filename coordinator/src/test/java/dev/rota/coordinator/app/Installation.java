@@ -1,6 +1,4 @@
 package dev.rota.coordinator.app;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 
 import static org.awaitility.Awaitility.await;
 
@@ -20,6 +18,8 @@ import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,23 +118,48 @@ final class Installation implements AutoCloseable {
     }
 
     /** Runs {@code rota-coordinator join} with a token, and returns its exit code and output. */
-Map.Entry<Integer, String> join(String name, String through, String token, String fingerprint) throws IOException { ports.put(name, FreePorts.next());
-    StringWriter output = new StringWriter();
-    String[] arguments = {"join", "--coordinator", address(through), "--token", token, "--ca-fingerprint", fingerprint, "--listen", address(name), "--address", "127.0.0.1",
-        "--config", file(name).toString(), "--data", file(name).resolveSibling("data").toString()};
-    return Map.entry(Main.run(arguments, new PrintWriter(output, true), new PrintWriter(output, true)), output.toString());
-}
+    Map.Entry<Integer, String> join(String name, String through, String token, String fingerprint) throws IOException {
+        ports.put(name, FreePorts.next());
+        StringWriter output = new StringWriter();
+        String[] arguments = {
+            "join",
+            "--coordinator",
+            address(through),
+            "--token",
+            token,
+            "--ca-fingerprint",
+            fingerprint,
+            "--listen",
+            address(name),
+            "--address",
+            "127.0.0.1",
+            "--config",
+            file(name).toString(),
+            "--data",
+            file(name).resolveSibling("data").toString()
+        };
+        return Map.entry(
+                Main.run(arguments, new PrintWriter(output, true), new PrintWriter(output, true)), output.toString());
+    }
 
-/** The configuration of a coordinator that joins, in a directory of its own. */
-Path file(String name) { return directory.resolve("host-" + ports.get(name) + "/coordinator.yaml"); }
+    /** The configuration of a coordinator that joins, in a directory of its own. */
+    Path file(String name) {
+        return directory.resolve("host-" + ports.get(name) + "/coordinator.yaml");
+    }
 
-String address(String name) { return "127.0.0.1:" + ports.get(name); }
+    String address(String name) {
+        return "127.0.0.1:" + ports.get(name);
+    }
 
-void start(String name, Path file) throws IOException, JournalException { running.put(name, CoordinatorApp.start(CoordinatorConfig.load(file), cause -> {})); }
+    void start(String name, Path file) throws IOException, JournalException {
+        running.put(name, CoordinatorApp.start(CoordinatorConfig.load(file), cause -> {}));
+    }
 
-void reload(String name, Path file) { Objects.requireNonNull(running.get(name)).reload(file); }
+    void reload(String name, Path file) {
+        Objects.requireNonNull(running.get(name)).reload(file);
+    }
 
-Set<String> running() {
+    Set<String> running() {
         return running.keySet();
     }
 

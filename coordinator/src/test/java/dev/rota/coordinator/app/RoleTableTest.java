@@ -1,15 +1,13 @@
 package dev.rota.coordinator.app;
-import java.io.IOException;
-import static org.awaitility.Awaitility.await;
-import dev.rota.wire.operator.v1.OperatorGrpc;
-import io.grpc.StatusException;
 
-import dev.rota.coordinator.grpc.transport.LeaderRedirect;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.rota.coordinator.grpc.transport.LeaderRedirect;
 import dev.rota.wire.operator.v1.AuditEvent;
+import dev.rota.wire.operator.v1.OperatorGrpc;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -17,6 +15,8 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
+import io.grpc.StatusException;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -164,28 +164,40 @@ final class RoleTableTest {
     }
 
     /** A follower has no agents and an older state, so any other answer from it would mislead. */
-@Test
-void aFollowerRedirectsEveryCallThatNeedsTheLeader() throws IOException, ReflectiveOperationException {
-    try (Installation site = new Installation(directory, "c1", "c2", "c3")) {
-        String leader = site.leader();
-        String follower = leader.equals("c1") ? "c2" : "c1";
-        await().atMost(Installation.PATIENCE).until(() -> redirects(site.channel(follower, "admin"), OperatorGrpc.getListReleasesMethod()));
+    @Test
+    void aFollowerRedirectsEveryCallThatNeedsTheLeader() throws IOException, ReflectiveOperationException {
+        try (Installation site = new Installation(directory, "c1", "c2", "c3")) {
+            String leader = site.leader();
+            String follower = leader.equals("c1") ? "c2" : "c1";
+            await().atMost(Installation.PATIENCE)
+                    .until(() -> redirects(site.channel(follower, "admin"), OperatorGrpc.getListReleasesMethod()));
 
-        List<String> answered = methods().stream()
-            .filter(method -> CALLERS.stream().noneMatch(caller -> redirects(site.channel(follower, caller.getKey()), method)))
-            .map(RoleTableTest::name).toList();
+            List<String> answered = methods().stream()
+                    .filter(method -> CALLERS.stream()
+                            .noneMatch(caller -> redirects(site.channel(follower, caller.getKey()), method)))
+                    .map(RoleTableTest::name)
+                    .toList();
 
-        assertThat(answered).containsExactly("AgentLink/FetchArtifact", "AgentLink/Identify", "AuthoritySharing/GetAuthorityKey", "Enrollment/GetAuthority",
-            "Peer/Describe", "Peer/Hold", "Peer/ShareNotices", "PeerRecords/FetchStepLogs");
+            assertThat(answered)
+                    .containsExactly(
+                            "AgentLink/FetchArtifact",
+                            "AgentLink/Identify",
+                            "AuthoritySharing/GetAuthorityKey",
+                            "Enrollment/GetAuthority",
+                            "Peer/Describe",
+                            "Peer/Hold",
+                            "Peer/ShareNotices",
+                            "PeerRecords/FetchStepLogs");
+        }
     }
-}
 
-private static boolean redirects(ManagedChannel channel, MethodDescriptor<?, ?> method) {
-    StatusException end = outcome(channel, method);
-    return end.getStatus().getCode() == Status.Code.UNAVAILABLE && end.getTrailers().containsKey(LeaderRedirect.LEADER);
-}
+    private static boolean redirects(ManagedChannel channel, MethodDescriptor<?, ?> method) {
+        StatusException end = outcome(channel, method);
+        return end.getStatus().getCode() == Status.Code.UNAVAILABLE
+                && end.getTrailers().containsKey(LeaderRedirect.LEADER);
+    }
 
-/** A service that is not wired, or that fails on an empty request, matches no row. */
+    /** A service that is not wired, or that fails on an empty request, matches no row. */
     private static String admitted(Status.Code code) {
         return switch (code) {
             case OK, INVALID_ARGUMENT, NOT_FOUND, FAILED_PRECONDITION -> " x";
@@ -217,9 +229,12 @@ private static boolean redirects(ManagedChannel channel, MethodDescriptor<?, ?> 
         return full.substring(full.lastIndexOf('.') + 1);
     }
 
-    private static Status.Code call(ManagedChannel channel, MethodDescriptor<?, ?> method) { return outcome(channel, method).getStatus().getCode(); }
+    private static Status.Code call(ManagedChannel channel, MethodDescriptor<?, ?> method) {
+        return outcome(channel, method).getStatus().getCode();
+    }
 
-private static <Q, A> StatusException outcome(ManagedChannel channel, MethodDescriptor<Q, A> method) { CompletableFuture<StatusException> end = new CompletableFuture<>();
+    private static <Q, A> StatusException outcome(ManagedChannel channel, MethodDescriptor<Q, A> method) {
+        CompletableFuture<StatusException> end = new CompletableFuture<>();
         ClientCall<Q, A> call = channel.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(Installation.PATIENCE));
         call.start(
                 new ClientCall.Listener<>() {

@@ -93,9 +93,11 @@ public record DataLayout(Path data) {
     }
 
     /** The directory for the copies of backups: restic's cache, the latest list, and what is being copied or fetched. */
-public Path copies() { return data.resolve("copies"); }
+    public Path copies() {
+        return data.resolve("copies");
+    }
 
-/** The name and the secrets of the node's test account. */
+    /** The name and the secrets of the node's test account. */
     public Path testAccount() {
         return data.resolve("test-account.properties");
     }

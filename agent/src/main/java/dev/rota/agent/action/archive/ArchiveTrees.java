@@ -1,16 +1,17 @@
 package dev.rota.agent.action.archive;
 
 import dev.rota.agent.action.api.ActionFailure;
-import java.util.Comparator;
+import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
-import java.nio.file.Files;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import dev.rota.agent.action.api.Progress;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /**
  * Turns the directory of a backup into a tree of plain files, and back. A compressed archive changes throughout when one file in it
  * does, so restic could not recognize what it already has.
@@ -40,11 +41,16 @@ public final class ArchiveTrees {
         for (Path archive : archives) {
             String sha256 = BackupVerifier.digest(archive);
             Path into = Files.createDirectories(tree.resolve(ARCHIVES).resolve(name(archive)));
-            ArchiveRunner.run(new ArchiveJob(ArchiveJob.Operation.RESTORE, archive, List.of(into), sha256, data, diskFloorBytes), progress);
-            Files.writeString(files.resolve(name(archive) + BackupVerifier.COPY_OF), BackupVerifier.original(archive).orElse(sha256) + "\n");
+            ArchiveRunner.run(
+                    new ArchiveJob(ArchiveJob.Operation.RESTORE, archive, List.of(into), sha256, data, diskFloorBytes),
+                    progress);
+            Files.writeString(
+                    files.resolve(name(archive) + BackupVerifier.COPY_OF),
+                    BackupVerifier.original(archive).orElse(sha256) + "\n");
         }
         for (Path entry : entries(backup)) {
-            if (!name(entry).equals(SCRATCH) && archives.stream().noneMatch(archive -> name(entry).startsWith(name(archive)))) {
+            if (!name(entry).equals(SCRATCH)
+                    && archives.stream().noneMatch(archive -> name(entry).startsWith(name(archive)))) {
                 FileTrees.copy(entry, files.resolve(name(entry)), bytes -> {});
             }
         }
@@ -55,8 +61,16 @@ public final class ArchiveTrees {
         Path made = tree.resolve(FILES);
         for (Path content : entries(tree.resolve(ARCHIVES))) {
             // The new archive gets its own.
-Files.deleteIfExists(content.resolve(Manifest.NAME));
-ArchiveRunner.run(new ArchiveJob(ArchiveJob.Operation.CREATE, made.resolve(name(content)), entries(content), "", data, diskFloorBytes), progress);
+            Files.deleteIfExists(content.resolve(Manifest.NAME));
+            ArchiveRunner.run(
+                    new ArchiveJob(
+                            ArchiveJob.Operation.CREATE,
+                            made.resolve(name(content)),
+                            entries(content),
+                            "",
+                            data,
+                            diskFloorBytes),
+                    progress);
             FileTrees.delete(content);
         }
         for (Path old : entries(backup)) {
@@ -67,14 +81,20 @@ ArchiveRunner.run(new ArchiveJob(ArchiveJob.Operation.CREATE, made.resolve(name(
             }
         }
         // A digest file makes its archive count, so those come last.
-        for (Path entry : entries(made).stream().sorted(Comparator.comparing(file -> name(file).endsWith(BackupVerifier.SIDECAR))).toList()) {
+        for (Path entry : entries(made).stream()
+                .sorted(Comparator.comparing(file -> name(file).endsWith(BackupVerifier.SIDECAR)))
+                .toList()) {
             DurableFiles.move(entry, backup.resolve(name(entry)));
         }
     }
 
     private static List<Path> entries(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) { return entries.sorted().toList(); }
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList();
+        }
     }
 
-    private static String name(Path file) { return String.valueOf(file.getFileName()); }
+    private static String name(Path file) {
+        return String.valueOf(file.getFileName());
+    }
 }

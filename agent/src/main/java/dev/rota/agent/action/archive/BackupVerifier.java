@@ -19,9 +19,8 @@ import java.util.TreeMap;
 /** Locates a backup by its recorded digest and verifies it by the rules of the restore. Thread-safe. */
 public final class BackupVerifier {
     static final String SIDECAR = ".sha256";
-/** Beside an archive that was made from a copy: the digest of the original, by which the journal knows the backup. */
-static final String COPY_OF = ".copy-of";
-
+    /** Beside an archive that was made from a copy: the digest of the original, by which the journal knows the backup. */
+    static final String COPY_OF = ".copy-of";
 
     private final Path data;
 
@@ -50,7 +49,7 @@ static final String COPY_OF = ".copy-of";
                         "there is no backup with SHA-256 " + sha256 + " in " + directory
                                 + "; a restore needs the archive and its .sha256 file"));
         String actual = digest(archive);
-Verified known = latest;
+        Verified known = latest;
         List<Bulk> bulks = Bulk.of(archive);
         if (known.sha256().equals(actual) && known.bulks().equals(bulks)) {
             ArchiveRunner.run(
@@ -75,15 +74,16 @@ Verified known = latest;
     }
 
     /** The digest in an archive's digest file. */
-static String digest(Path archive) throws IOException {
-    return DurableFiles.readText(ArchiveAction.sidecar(archive)).orElse("").split("\\s", 2)[0];
-}
+    static String digest(Path archive) throws IOException {
+        return DurableFiles.readText(ArchiveAction.sidecar(archive)).orElse("").split("\\s", 2)[0];
+    }
 
-static Optional<String> original(Path archive) throws IOException {
-    return DurableFiles.readText(archive.resolveSibling(archive.getFileName() + COPY_OF)).map(String::strip);
-}
+    static Optional<String> original(Path archive) throws IOException {
+        return DurableFiles.readText(archive.resolveSibling(archive.getFileName() + COPY_OF))
+                .map(String::strip);
+    }
 
-/** The archives in a directory, by the digest that they had when the backup was made. */
+    /** The archives in a directory, by the digest that they had when the backup was made. */
     public static SortedMap<String, Path> archives(Path directory) throws IOException {
         SortedMap<String, Path> archives = new TreeMap<>();
         try (DirectoryStream<Path> sidecars = Files.newDirectoryStream(directory, "*" + SIDECAR)) {

@@ -28,16 +28,14 @@ record PinnedImage(String service, String id, String reference, String digest) {
     }
 
     static void store(ServiceRecords records, String name, List<PinnedImage> images) {
-        records.store(
-                name,
-                images.stream()
-                        .map(PinnedImage::line)
-                        .toList());
+        records.store(name, images.stream().map(PinnedImage::line).toList());
     }
 
-    String line() { return String.join(" ", service, id, reference, digest); }
+    String line() {
+        return String.join(" ", service, id, reference, digest);
+    }
 
-boolean canBePulled() {
+    boolean canBePulled() {
         return !digest.equals(UNKNOWN);
     }
 

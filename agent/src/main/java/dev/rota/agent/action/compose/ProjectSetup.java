@@ -1,29 +1,29 @@
 package dev.rota.agent.action.compose;
 
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.stream.Collectors;
-import dev.rota.agent.action.compose.host.ComposeFailure;
-import dev.rota.agent.action.api.Deadline;
-import dev.rota.agent.action.compose.host.Docker;
-import dev.rota.agent.file.DurableFiles;
-import java.nio.file.Files;
-import dev.rota.agent.action.compose.model.HostMount;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import dev.rota.agent.action.compose.rule.MountRules;
-import java.nio.file.Path;
-import dev.rota.agent.action.compose.host.Programs;
-import dev.rota.agent.action.compose.host.ServiceRecords;
-import java.util.Set;
-import dev.rota.agent.action.api.StepContext;
-import java.util.stream.Stream;
-import java.util.TreeMap;
-import static dev.rota.agent.action.compose.rule.ServiceSets.only;
 import static dev.rota.agent.action.compose.host.ServiceRecords.LAST_IMAGES;
 import static dev.rota.agent.action.compose.host.ServiceRecords.STARTED;
+import static dev.rota.agent.action.compose.rule.ServiceSets.only;
 
+import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.compose.host.ComposeFailure;
+import dev.rota.agent.action.compose.host.Docker;
+import dev.rota.agent.action.compose.host.Programs;
+import dev.rota.agent.action.compose.host.ServiceRecords;
+import dev.rota.agent.action.compose.model.HostMount;
+import dev.rota.agent.action.compose.rule.MountRules;
+import dev.rota.agent.file.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What another host needs to create a service's containers: the project's files, and records that make it look as if the operator had
@@ -37,7 +37,10 @@ public record ProjectSetup(List<Path> files, Map<Path, String> records) {
     public static ProjectSetup of(StepContext context, Deadline deadline) throws IOException, InterruptedException {
         Map<String, String> variables = context.environment();
         try {
-            return of(new ManagedService(new ServiceSettings(variables), new Programs(variables, deadline), new Printer(line -> {}, line -> {})));
+            return of(new ManagedService(
+                    new ServiceSettings(variables),
+                    new Programs(variables, deadline),
+                    new Printer(line -> {}, line -> {})));
         } catch (ComposeFailure e) {
             throw checked(e);
         }
@@ -47,20 +50,29 @@ public record ProjectSetup(List<Path> files, Map<Path, String> records) {
         List<Path> files = new ArrayList<>(service.files().all());
         files.addAll(service.tool().includedFiles());
         service.mounts(service.containers()).stream()
-            .filter(mount -> mount.kind() == HostMount.Kind.BIND && !MountRules.isSystem(mount.source()))
-            .filter(mount -> !mount.writable() || Files.isRegularFile(mount.source()))
-            .forEach(mount -> files.add(mount.source()));
+                .filter(mount -> mount.kind() == HostMount.Kind.BIND && !MountRules.isSystem(mount.source()))
+                .filter(mount -> !mount.writable() || Files.isRegularFile(mount.source()))
+                .forEach(mount -> files.add(mount.source()));
 
         Map<Path, String> records = new TreeMap<>();
         ServiceRecords own = service.records();
         for (String name : List.of(ServiceRecords.PROJECT, ServiceRecords.HOME, "releases", "companions", "versions")) {
-            if (own.has(name)) { files.add(own.path(name)); }
+            if (own.has(name)) {
+                files.add(own.path(name));
+            }
         }
         Set<String> services = only(service.stopped(), service.servicesWithContainer());
         records.put(own.path(STARTED), String.join("\n", only(service.activeServices(), services)) + "\n");
-        records.put(own.path(LAST_IMAGES), services.stream()
-            .flatMap(name -> service.usedImage(name).map(image -> PinnedImage.of(name, image, service.container(name).reference())).stream())
-            .map(image -> image.line() + "\n").collect(Collectors.joining()));
+        records.put(
+                own.path(LAST_IMAGES),
+                services.stream()
+                        .flatMap(name -> service
+                                .usedImage(name)
+                                .map(image -> PinnedImage.of(
+                                        name, image, service.container(name).reference()))
+                                .stream())
+                        .map(image -> image.line() + "\n")
+                        .collect(Collectors.joining()));
         return new ProjectSetup(files, records);
     }
 
@@ -73,13 +85,16 @@ public record ProjectSetup(List<Path> files, Map<Path, String> records) {
     public static List<String> pullImages(Collection<Path> restored) throws IOException, InterruptedException {
         Docker docker = new Docker(Programs.ofOwnProcess());
         List<String> missing = new ArrayList<>();
-        for (Path list : restored.stream().filter(file -> file.endsWith(Path.of("compose", LAST_IMAGES))).toList()) {
+        for (Path list : restored.stream().filter(ProjectSetup::listsImages).toList()) {
             ServiceRecords records = new ServiceRecords(list.resolveSibling(""));
             try {
                 for (PinnedImage image : PinnedImage.read(records, LAST_IMAGES)) {
                     if (image.canBePulled()) {
                         docker.provide(image.digest());
-                        rename(records.directory(), image.id(), docker.imageId(image.digest()).orElse(image.id()));
+                        rename(
+                                records.directory(),
+                                image.id(),
+                                docker.imageId(image.digest()).orElse(image.id()));
                     } else if (docker.image(image.id()).isEmpty()) {
                         missing.add(image.reference());
                     }
@@ -91,19 +106,36 @@ public record ProjectSetup(List<Path> files, Map<Path, String> records) {
         return missing;
     }
 
+    /** Whether these files include the setup of a Compose service. */
+    public static boolean isAmong(Collection<Path> files) {
+        return files.stream().anyMatch(ProjectSetup::listsImages);
+    }
+
+    private static boolean listsImages(Path file) {
+        return file.endsWith(Path.of("compose", LAST_IMAGES));
+    }
+
     private static void rename(Path records, String id, String here) throws IOException {
-        if (id.equals(here)) { return; }
+        if (id.equals(here)) {
+            return;
+        }
         try (Stream<Path> all = Files.walk(records, 2)) {
-            for (Path file : all.filter(Files::isRegularFile).filter(file -> !file.startsWith(records.resolve(ServiceMounts.LINKS))).toList()) {
+            for (Path file : all.filter(Files::isRegularFile)
+                    .filter(file -> !file.startsWith(records.resolve(ServiceMounts.LINKS)))
+                    .toList()) {
                 // In the containerd store the id is also a digest, which follows an at sign and stays valid.
                 DurableFiles.write(file, Files.readString(file).replace(" " + id + " ", " " + here + " "));
-                if (file.endsWith(id.replaceFirst(".*:", ""))) { DurableFiles.move(file, file.resolveSibling(here.replaceFirst(".*:", ""))); }
+                if (file.endsWith(id.replaceFirst(".*:", ""))) {
+                    DurableFiles.move(file, file.resolveSibling(here.replaceFirst(".*:", "")));
+                }
             }
         }
     }
 
     private static IOException checked(ComposeFailure e) throws InterruptedException {
-        if (e.kind() == ComposeFailure.Kind.INTERRUPTED) { throw new InterruptedException(e.getMessage()); }
+        if (e.kind() == ComposeFailure.Kind.INTERRUPTED) {
+            throw new InterruptedException(e.getMessage());
+        }
         return new IOException(e.getMessage(), e);
     }
 }

@@ -1,9 +1,9 @@
 package dev.rota.cli.command.access;
 
-import dev.rota.cli.command.base.CoordinatorNameOption;
 import dev.rota.cli.client.Address;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandGroup;
+import dev.rota.cli.command.base.CoordinatorNameOption;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.AccessView;
@@ -33,11 +33,14 @@ public final class TokensCommand extends CommandGroup {
     @Command(
             name = "create",
             header = "Print the command that joins a node, an operator or a coordinator.",
-            description = "Create a short-lived, single-use token, and print the command to run on the new host. With --coordinator NAME," + " the host becomes a further coordinator, or replaces the lost one of that name.",
+            description =
+                    "Create a short-lived, single-use token, and print the command to run on the new host. With --coordinator NAME,"
+                            + " the host becomes a further coordinator, or replaces the lost one of that name.",
             footer = {
                 "  rota tokens create",
                 "  rota tokens create --cluster chat --node n4 --zone b",
-                "  rota tokens create --operator ops --role operator", "  rota tokens create --coordinator c2"
+                "  rota tokens create --operator ops --role operator",
+                "  rota tokens create --coordinator c2"
             })
     public static final class Create extends RemoteCommand implements CoordinatorNameOption {
         @Option(
@@ -71,27 +74,29 @@ public final class TokensCommand extends CommandGroup {
                 description = "How long the token is valid, at most 7 days (default: ${DEFAULT-VALUE}).")
         Duration lifetime = Duration.ofMinutes(15);
 
-private String coordinator = "";
+        private String coordinator = "";
 
-@Override
-public void coordinatorName(String name) { coordinator = name; }
+        @Override
+        public void coordinatorName(String name) {
+            coordinator = name;
+        }
 
         @Override
         protected ExitCode run(OperatorClient client) {
             byte[] random = new byte[TOKEN_BYTES];
             RANDOM.nextBytes(random);
             String token = "rota_" + HexFormat.of().formatHex(random);
-            CreatedToken created = client.createToken(
-                    CreateTokenRequest.newBuilder()
-                            .setRequestId(context().requestId())
-                            .setTokenSha256(Digest.sha256(token))
-                            .setLifetimeSeconds((int) Math.min(lifetime.toSeconds(), Integer.MAX_VALUE))
-                            .setNode(node)
-                            .setCluster(cluster)
-                            .setZone(zone)
-                            .setOperator(operator)
-                            .setRole(role).setCoordinator(coordinator)
-                            .build());
+            CreatedToken created = client.createToken(CreateTokenRequest.newBuilder()
+                    .setRequestId(context().requestId())
+                    .setTokenSha256(Digest.sha256(token))
+                    .setLifetimeSeconds((int) Math.min(lifetime.toSeconds(), Integer.MAX_VALUE))
+                    .setNode(node)
+                    .setCluster(cluster)
+                    .setZone(zone)
+                    .setOperator(operator)
+                    .setRole(role)
+                    .setCoordinator(coordinator)
+                    .build());
             java.util.List<String> coordinators = created.getCoordinatorsCount() > 0
                     ? created.getCoordinatorsList()
                     : context().coordinators().stream().map(Address::toString).toList();

@@ -1,6 +1,5 @@
 package dev.rota.cli.command.admin;
 
-import java.util.List;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
@@ -15,7 +14,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backups",
         header = "List backups.",
-        description = "List the backups that the agents keep, with rollout and hop, time, version, size, digest and" + " path, and their copies in a repository. Queries the agents. Exits with 7 if the list is incomplete.",
+        description =
+                "List the backups that the agents keep, with rollout and hop, time, version, size, digest and"
+                        + " path, and their copies in a repository. Queries the agents. Exits with 7 if the list is incomplete.",
         footer = {"  rota nodes backups", "  rota nodes backups chat", "  rota nodes backups n2 --output json"})
 public final class BackupsCommand extends RemoteCommand {
     @Parameters(

@@ -26,8 +26,6 @@ public final class CoordinatorsCommand extends CommandGroup {
 
     private static final Duration PAUSE = Duration.ofMillis(250);
 
-    
-
     @Command(
             name = "list",
             header = "List the coordinators.",
@@ -46,7 +44,8 @@ public final class CoordinatorsCommand extends CommandGroup {
             name = "add",
             header = "Add a coordinator.",
             description =
-                    "Add a voting coordinator that was set up manually; one from 'rota tokens create --coordinator NAME' needs no such command." + " It must already be running, with a certificate from the same CA and a"
+                    "Add a voting coordinator that was set up manually; one from 'rota tokens create --coordinator NAME' needs no such command."
+                            + " It must already be running, with a certificate from the same CA and a"
                             + " configuration that lists all coordinators, including itself. Add one at a time. Requires the"
                             + " admin role.",
             footer = "  rota coordinators add rota-4")
@@ -55,7 +54,9 @@ public final class CoordinatorsCommand extends CommandGroup {
         protected ExitCode run(OperatorClient client) {
             ExitCode done = context()
                     .show(client.call(OperatorGrpc.getAddCoordinatorMethod(), request()), CoordinatorsView::text);
-            context().console().note("hint: if the other coordinators' files list 'coordinators', add " + name + " there");
+            context()
+                    .console()
+                    .note("hint: if the other coordinators' files list 'coordinators', add " + name + " there");
             return done;
         }
     }
@@ -72,7 +73,10 @@ public final class CoordinatorsCommand extends CommandGroup {
         protected ExitCode run(OperatorClient client) {
             ExitCode done = context()
                     .show(client.call(OperatorGrpc.getRemoveCoordinatorMethod(), request()), CoordinatorsView::text);
-            context().console().note("hint: stop " + name + " permanently; if the other coordinators' files list 'coordinators', remove it there");
+            context()
+                    .console()
+                    .note("hint: stop " + name
+                            + " permanently; if the other coordinators' files list 'coordinators', remove it there");
             return done;
         }
     }

@@ -71,7 +71,13 @@ public final class CommandContext {
 
     /** Opens the connection. */
     OperatorClient connect() {
-        return session.clients().open(new ConnectionSettings(options.coordinators.isEmpty() ? RememberedCoordinators.withLearned(coordinators(), identity()) : options.coordinators, identity(), options.timeout));
+        return session.clients()
+                .open(new ConnectionSettings(
+                        options.coordinators.isEmpty()
+                                ? RememberedCoordinators.withLearned(coordinators(), identity())
+                                : options.coordinators,
+                        identity(),
+                        options.timeout));
     }
 
     /** Prints a response in the requested format. */

@@ -14,7 +14,9 @@ public interface CoordinatorNameOption {
     final class Preprocessor implements IParameterPreprocessor {
         @Override
         public boolean preprocess(Stack<String> arguments, CommandSpec spec, ArgSpec option, Map<String, Object> info) {
-            if (spec.userObject() instanceof CoordinatorNameOption command && !arguments.isEmpty() && arguments.peek().matches("[^-:][^:]*")) {
+            if (spec.userObject() instanceof CoordinatorNameOption command
+                    && !arguments.isEmpty()
+                    && arguments.peek().matches("[^-:][^:]*")) {
                 command.coordinatorName(arguments.pop());
                 return true;
             }

@@ -24,7 +24,8 @@ public final class GlobalOptions {
     @Option(
             names = "--coordinator",
             scope = ScopeType.INHERIT,
-            paramLabel = "HOST:PORT", preprocessor = CoordinatorNameOption.Preprocessor.class,
+            paramLabel = "HOST:PORT",
+            preprocessor = CoordinatorNameOption.Preprocessor.class,
             description = "Coordinator address. Repeat it to try several in order. Default: ROTA_COORDINATOR"
                     + " (comma-separated), else those stored with the identity.")
     List<Address> coordinators = new ArrayList<>();

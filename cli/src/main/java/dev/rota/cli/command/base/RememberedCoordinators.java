@@ -1,10 +1,10 @@
 package dev.rota.cli.command.base;
 
-import dev.rota.enrollment.KnownCoordinators;
 import dev.rota.cli.client.Address;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.enrollment.IdentityFiles;
+import dev.rota.enrollment.KnownCoordinators;
 import dev.rota.input.InputFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,17 +41,18 @@ public final class RememberedCoordinators {
                 identity.resolve(IdentityFiles.COORDINATORS), String.join("\n", coordinators) + "\n", "rw-r--r--");
     }
 
-/** Keeps what the leader has announced, if the identity directory is writable. */
-static void learn(Path identity, List<String> announced) {
-    try {
-        new KnownCoordinators(List.of(), identity).learn(announced);
-    } catch (IOException readOnly) {
-        // The configured addresses still work, and the command itself has not failed.
+    /** Keeps what the leader has announced, if the identity directory is writable. */
+    static void learn(Path identity, List<String> announced) {
+        try {
+            new KnownCoordinators(List.of(), identity).learn(announced);
+        } catch (IOException readOnly) {
+            // The configured addresses still work, and the command itself has not failed.
+        }
     }
-}
 
-/** The configured addresses, followed by the learned ones. */
-static List<Address> withLearned(List<Address> configured, Path identity) {
-    return new KnownCoordinators(configured.stream().map(Address::toString).toList(), identity).all().stream().map(Address::parse).toList();
-}
+    /** The configured addresses, followed by the learned ones. */
+    static List<Address> withLearned(List<Address> configured, Path identity) {
+        return new KnownCoordinators(configured.stream().map(Address::toString).toList(), identity)
+                .all().stream().map(Address::parse).toList();
+    }
 }

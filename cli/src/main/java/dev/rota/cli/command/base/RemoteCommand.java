@@ -16,7 +16,13 @@ public abstract class RemoteCommand extends Subcommand {
         validate();
         try (OperatorClient client = context().connect()) {
             ExitCode result;
-try { result = run(client); } finally { client.announcedCoordinators().ifPresent(announced -> RememberedCoordinators.learn(context().identity(), announced)); }
+            try {
+                result = run(client);
+            } finally {
+                client.announcedCoordinators()
+                        .ifPresent(announced ->
+                                RememberedCoordinators.learn(context().identity(), announced));
+            }
             if (result != ExitCode.INTERRUPTED) {
                 IdentityRenewal.renewIfDue(context(), client);
             }

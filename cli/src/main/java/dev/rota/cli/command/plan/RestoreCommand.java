@@ -34,8 +34,9 @@ public final class RestoreCommand extends RemoteCommand {
             names = "--backup",
             paramLabel = "HOP",
             defaultValue = "",
-            description = "The backup, identified by its hop, such as chat-7.1, or a copy by its snapshot. Default: the newest backup of the"
-                    + " installed release.")
+            description =
+                    "The backup, identified by its hop, such as chat-7.1, or a copy by its snapshot. Default: the newest backup of the"
+                            + " installed release.")
     String backup = "";
 
     @Mixin
@@ -51,13 +52,13 @@ public final class RestoreCommand extends RemoteCommand {
     WindowOptions binding = new WindowOptions();
 
     @Mixin
-ApplyOptions applyOptions = new ApplyOptions();
+    ApplyOptions applyOptions = new ApplyOptions();
 
     @Override
     public void validate() {
         var options = new OptionValidator("nodes restore");
-binding.validate(options);
-applyOptions.validate(options);
+        binding.validate(options);
+        applyOptions.validate(options);
     }
 
     @Override
@@ -67,8 +68,7 @@ applyOptions.validate(options);
                 .setRestoreNode(node)
                 .setRestoreBackup(backup)
                 .setAcceptLoss(loss.accept)
-                .setNoBackup(loss.noBackup)
-                ;
+                .setNoBackup(loss.noBackup);
         gate.into(request);
         commands.into(request);
         binding.into(request);

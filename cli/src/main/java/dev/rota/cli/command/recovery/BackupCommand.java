@@ -1,32 +1,38 @@
 package dev.rota.cli.command.recovery;
 
-import dev.rota.cli.command.plan.ApplyCommand;
+import dev.rota.cli.client.OperatorClient;
+import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.Choices;
-import dev.rota.cli.exit.CommandFailure;
-import dev.rota.cli.exit.ExitCode;
+import dev.rota.cli.command.option.Choices.Mode;
+import dev.rota.cli.command.option.OptionValidator;
+import dev.rota.cli.command.plan.ApplyCommand;
 import dev.rota.cli.command.plan.ExplainOption;
 import dev.rota.cli.command.plan.GateOptions;
-import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.command.plan.PlanRequestSource;
-import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.plan.WindowOptions;
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.cli.exit.ExitCode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
-import dev.rota.cli.command.option.Choices.Mode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code rota backup}: takes the recipe's backup without an upgrade. */
-@Command(name = "backup", header = "Back up a cluster.", description = "Take the recipe's backup on every node, and copy it to the cluster's repository if it has one."
-    + " If the backup needs a stop, the plan says so, and you are asked first.", footer = {"  rota backup chat", "  rota backup wiki --yes"})
+@Command(
+        name = "backup",
+        header = "Back up a cluster.",
+        description = "Take the recipe's backup on every node, and copy it to the cluster's repository if it has one."
+                + " If the backup needs a stop, the plan says so, and you are asked first.",
+        footer = {"  rota backup chat", "  rota backup wiki --yes"})
 public final class BackupCommand extends RemoteCommand implements PlanRequestSource {
     @Parameters(paramLabel = "CLUSTER", description = "The cluster.")
     String cluster = "";
 
-    @Option(names = {"-y", "--yes"}, description = "Accept a stop without being asked.")
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Accept a stop without being asked.")
     boolean yes;
 
     @Option(names = "--dry-run", description = "Only show the plan. The viewer role may do this.")
@@ -42,11 +48,14 @@ public final class BackupCommand extends RemoteCommand implements PlanRequestSou
     ExplainOption explain = new ExplainOption();
 
     @Override
-    public void validate() { binding.validate(new OptionValidator("backup")); }
+    public void validate() {
+        binding.validate(new OptionValidator("backup"));
+    }
 
     @Override
     public CreatePlanRequest.Builder request() {
-        CreatePlanRequest.Builder request = CreatePlanRequest.newBuilder().setCluster(cluster).setBackup(true);
+        CreatePlanRequest.Builder request =
+                CreatePlanRequest.newBuilder().setCluster(cluster).setBackup(true);
         gate.into(request);
         binding.into(request);
         return request;
@@ -54,13 +63,28 @@ public final class BackupCommand extends RemoteCommand implements PlanRequestSou
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        Plan plan = client.createPlan(request().setRequestId(context().requestId()).setDryRun(dryRun).build());
-        if (dryRun) { return context().show(client, plan, explain::text); }
-        if (!context().json()) { context().show(client, plan, explain::preview); }
+        Plan plan = client.createPlan(
+                request().setRequestId(context().requestId()).setDryRun(dryRun).build());
+        if (dryRun) {
+            return context().show(client, plan, explain::text);
+        }
+        if (!context().json()) {
+            context().show(client, plan, explain::preview);
+        }
         if (!yes && plan.getMode().equals(Choices.word(Mode.FULL_STOP))) {
-            if (!context().attended()) { throw CommandFailure.of(ExitCode.REFUSED, "the backup of " + cluster + " needs a stop, so nothing was done", "accept the outage with --yes"); }
-            ExitCode answer = context().session().interrupts().guard(() -> context().confirm("Stop " + cluster + " for the backup?"));
-            if (answer != ExitCode.DONE) { return answer; }
+            if (!context().attended()) {
+                throw CommandFailure.of(
+                        ExitCode.REFUSED,
+                        "the backup of " + cluster + " needs a stop, so nothing was done",
+                        "accept the outage with --yes");
+            }
+            ExitCode answer = context()
+                    .session()
+                    .interrupts()
+                    .guard(() -> context().confirm("Stop " + cluster + " for the backup?"));
+            if (answer != ExitCode.DONE) {
+                return answer;
+            }
         }
         return context().follow(client, ApplyCommand.start(context(), client, plan.getId(), false));
     }

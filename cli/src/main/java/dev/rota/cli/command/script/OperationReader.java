@@ -1,6 +1,5 @@
 package dev.rota.cli.command.script;
 
-import dev.rota.cli.command.recovery.BackupCommand;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.base.Subcommand;
@@ -11,6 +10,7 @@ import dev.rota.cli.command.plan.PlanRequestSource;
 import dev.rota.cli.command.plan.ReconfigureCommand;
 import dev.rota.cli.command.plan.ReloadCommand;
 import dev.rota.cli.command.plan.RestartCommand;
+import dev.rota.cli.command.recovery.BackupCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.yaml.YamlMap;
@@ -56,7 +56,9 @@ final class OperationReader {
             "no-wait",
             "override-notes",
             "rehearse",
-            "rollback-of", "wait", "yes");
+            "rollback-of",
+            "wait",
+            "yes");
 
     private static final Pattern OPTION = Pattern.compile("--([a-z][a-z-]*)");
     private static final Pattern INVALID = Pattern.compile("Invalid value for option '--[a-z-]+'[^:]*: ");
@@ -128,7 +130,7 @@ final class OperationReader {
                 switch (operation) {
                     case UPGRADE -> new PlanCommand();
                     case RESTART -> new RestartCommand();
-case BACKUP -> new BackupCommand();
+                    case BACKUP -> new BackupCommand();
                     case RECONFIGURE -> new ReconfigureCommand();
                     case PATCH -> new PatchCommand();
                     case RELOAD -> new ReloadCommand();

@@ -21,8 +21,13 @@ public final class AccessView {
 
     /** The line to paste into a shell on the new host. */
     public static String joinCommand(CreatedToken created, List<String> coordinators, String token) {
-        String program = switch (created.getToken().getKind()) { case "agent" -> "rota-agent"; case "coordinator" -> "rota-coordinator"; default -> "rota"; };
-return program + " join" + coordinators.stream()
+        String program = switch (created.getToken().getKind()) {
+            case "agent" -> "rota-agent";
+            case "coordinator" -> "rota-coordinator";
+            default -> "rota";
+        };
+        return program + " join"
+                + coordinators.stream()
                         .map(address -> " --coordinator " + (address.startsWith("[") ? "'" + address + "'" : address))
                         .collect(Collectors.joining())
                 + " --token " + token + " --ca-fingerprint " + created.getCaFingerprint();
@@ -31,10 +36,15 @@ return program + " join" + coordinators.stream()
     public static String joinHint(CreatedToken created) {
         Token token = created.getToken();
         String use = switch (token.getKind()) {
- case "agent" -> "run this as root on the node";
- case "coordinator" -> "run this as root on the new host" + (created.getReplaces() ? ", which then replaces the unreachable coordinator " + token.getName() : "");
- default -> "give this to " + token.getName(); };
-return "hint: " + use + "; it works once, until " + TimeFormat.full(token.getExpiresAt());
+            case "agent" -> "run this as root on the node";
+            case "coordinator" ->
+                "run this as root on the new host"
+                        + (created.getReplaces()
+                                ? ", which then replaces the unreachable coordinator " + token.getName()
+                                : "");
+            default -> "give this to " + token.getName();
+        };
+        return "hint: " + use + "; it works once, until " + TimeFormat.full(token.getExpiresAt());
     }
 
     public static String tokens(TokenList list, Page page) {

@@ -1,7 +1,5 @@
 package dev.rota.cli.view.admin;
-import dev.rota.wire.operator.v1.BackupCopy;
 
-import dev.rota.internal.restic.Snapshot;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Cell;
@@ -13,6 +11,8 @@ import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
 import dev.rota.cli.view.rollout.ReplacedDataView;
+import dev.rota.internal.restic.Snapshot;
+import dev.rota.wire.operator.v1.BackupCopy;
 import dev.rota.wire.operator.v1.BackupList;
 import dev.rota.wire.operator.v1.NodeBackup;
 import java.util.List;
@@ -24,7 +24,10 @@ public final class BackupsView {
     public static String text(BackupList backups, Page page) {
         Text text = new Text(page);
         if (backups.getBackupsList().isEmpty()) {
-            text.line(backups.getCopiesCount() > 0 ? "No backups on the nodes." : backups.getProblemsCount() == 0 ? "No backups." : "The backups could not be listed.");
+            text.line(
+                    backups.getCopiesCount() > 0
+                            ? "No backups on the nodes."
+                            : backups.getProblemsCount() == 0 ? "No backups." : "The backups could not be listed.");
         } else {
             Table table = Table.of(
                     Column.left("NODE"),
@@ -49,8 +52,11 @@ public final class BackupsView {
                             Cell.of(b.getPath())));
             text.table(0, table);
         }
-        backups.getCopiesList().stream().map(BackupCopy::getRepository).distinct().forEach(repository -> copies(backups, repository, page, text));
-ReplacedDataView.add(backups.getReplacedList(), List.of(), text);
+        backups.getCopiesList().stream()
+                .map(BackupCopy::getRepository)
+                .distinct()
+                .forEach(repository -> copies(backups, repository, page, text));
+        ReplacedDataView.add(backups.getReplacedList(), List.of(), text);
         if (backups.getProblemsCount() > 0) {
             text.heading("Problems");
             backups.getProblemsList().forEach(problem -> text.paragraph(2, TextWidth.printable(problem)));
@@ -59,17 +65,30 @@ ReplacedDataView.add(backups.getReplacedList(), List.of(), text);
     }
 
     private static void copies(BackupList backups, String repository, Page page, Text text) {
-Table table = Table.of(Column.left("NODE"), Column.left("BACKUP"), Column.left("CREATED"), Column.left("VERSION"), Column.right("SIZE"), Column.left("SNAPSHOT"));
-for (BackupCopy copy : backups.getCopiesList()) {
-    NodeBackup b = copy.getBackup();
-    if (copy.getRepository().equals(repository)) {
-        table.row(Cell.of(b.getNode()), Cell.of(copy.getForeign() ? "(another installation)" : b.getHop()), Cell.of(TimeFormat.withAge(b.getAt(), page)), Cell.of(b.getVersion()), Cell.of(Units.size(b.getSizeBytes())), Cell.of(Snapshot.shortId(copy.getSnapshot())));
+        Table table = Table.of(
+                Column.left("NODE"),
+                Column.left("BACKUP"),
+                Column.left("CREATED"),
+                Column.left("VERSION"),
+                Column.right("SIZE"),
+                Column.left("SNAPSHOT"));
+        for (BackupCopy copy : backups.getCopiesList()) {
+            NodeBackup b = copy.getBackup();
+            if (copy.getRepository().equals(repository)) {
+                table.row(
+                        Cell.of(b.getNode()),
+                        Cell.of(copy.getForeign() ? "(another installation)" : b.getHop()),
+                        Cell.of(TimeFormat.withAge(b.getAt(), page)),
+                        Cell.of(b.getVersion()),
+                        Cell.of(Units.size(b.getSizeBytes())),
+                        Cell.of(Snapshot.shortId(copy.getSnapshot())));
+            }
+        }
+        text.heading("Copies in " + repository);
+        text.table(2, table);
     }
-}
-text.heading("Copies in " + repository);
-text.table(2, table); }
 
-private static Cell verified(NodeBackup b) {
+    private static Cell verified(NodeBackup b) {
         if (!b.getProblem().isEmpty()) {
             return Cell.of(b.getProblem(), Tone.BAD);
         }

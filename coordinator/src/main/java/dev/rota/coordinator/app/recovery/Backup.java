@@ -1,11 +1,10 @@
 package dev.rota.coordinator.app.recovery;
 
-import java.util.ArrayList;
+import dev.rota.contract.Digest;
+import dev.rota.contract.yaml.YamlDocument;
+import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.config.MemberDirectory;
-import dev.rota.contract.yaml.YamlDocument;
-import dev.rota.contract.Digest;
-import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.runtime.catalogue.ReferencedArtifacts;
 import java.io.BufferedInputStream;
@@ -15,6 +14,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -132,20 +132,23 @@ record Backup(Path file, BackupManifest manifest, JournalState state, String con
     }
 
     /** The coordinators whose addresses the backed-up one had learned. */
-List<CoordinatorConfig.Member> learnedMembers() throws IOException {
-    List<CoordinatorConfig.Member> members = new ArrayList<>();
-    forEach(file, (entry, content) -> {
-        if (entry.getName().equals(BackupLayout.MEMBERS)) {
-            members.addAll(MemberDirectory.read(YamlDocument.parse(new String(content.readAllBytes(), StandardCharsets.UTF_8), file + ":" + entry.getName())));
-        }
-    });
-    return members;
-}
+    List<CoordinatorConfig.Member> learnedMembers() throws IOException {
+        List<CoordinatorConfig.Member> members = new ArrayList<>();
+        forEach(file, (entry, content) -> {
+            if (entry.getName().equals(BackupLayout.MEMBERS)) {
+                members.addAll(MemberDirectory.read(YamlDocument.parse(
+                        new String(content.readAllBytes(), StandardCharsets.UTF_8), file + ":" + entry.getName())));
+            }
+        });
+        return members;
+    }
 
-/** This backup, after its file was renamed. */
-Backup at(Path moved) { return new Backup(moved, manifest, state, config, files); }
+    /** This backup, after its file was renamed. */
+    Backup at(Path moved) {
+        return new Backup(moved, manifest, state, config, files);
+    }
 
-boolean hasAuthority() {
+    boolean hasAuthority() {
         return files.containsKey(BackupLayout.AUTHORITY);
     }
 }

@@ -1,8 +1,6 @@
 package dev.rota.coordinator.app.recovery;
-import picocli.CommandLine.ParameterException;
 
 import dev.rota.contract.Digest;
-import org.jspecify.annotations.Nullable;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ProgramVersion;
@@ -19,31 +17,38 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code rota-coordinator backup}: writes and verifies a backup, whether or not the coordinator is running. */
 @Command(
         name = "backup",
         mixinStandardHelpOptions = true,
-        description = "Write the state, artifacts, keys and configuration to one file, or to a restic repository. The coordinator may be running.")
+        description =
+                "Write the state, artifacts, keys and configuration to one file, or to a restic repository. The coordinator may be running.")
 public final class BackupCommand implements Callable<Integer> {
     @Mixin
     private ConfigOption option;
 
-    @Option(names = "--out",
+    @Option(
+            names = "--out",
             paramLabel = "FILE",
             description = "A new file, or a directory in which to create rota-NAME-TIME.tar.")
     private @Nullable Path out;
 
-@Mixin
-private RepositoryOptions repository;
+    @Mixin
+    private RepositoryOptions repository;
 
-@Option(names = "--keep", paramLabel = "N|all", description = "With --repository: how many of this coordinator's snapshots to keep. Default: 7.")
-private String keep = "7";
+    @Option(
+            names = "--keep",
+            paramLabel = "N|all",
+            description = "With --repository: how many of this coordinator's snapshots to keep. Default: 7.")
+    private String keep = "7";
 
     @Option(names = "--no-artifacts", description = "Leave out the files of releases and modules. Notes are kept.")
     private boolean noArtifacts;
@@ -56,13 +61,19 @@ private String keep = "7";
 
     @Override
     public Integer call() throws IOException, JournalException, InterruptedException {
-if (out == null && !repository.given()) { throw new ParameterException(spec.commandLine(), "Missing required option: '--out=FILE' or '--repository=REPOSITORY'"); }
-if (!keep.matches("all|[1-9]\\d{0,3}")) { throw new ParameterException(spec.commandLine(), "--keep '" + keep + "': expected a positive number, or all"); }
-ConfigOutline config = ConfigOutline.load(option.file());
-Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-String name = "rota-" + config.name() + "-" + Directories.timestamp(now) + ".tar";
-Path target = out == null ? config.data().resolve(name) : Files.isDirectory(out) ? out.resolve(name) : out;
-Path directory = target.toAbsolutePath().resolveSibling("");
+        if (out == null && !repository.given()) {
+            throw new ParameterException(
+                    spec.commandLine(), "Missing required option: '--out=FILE' or '--repository=REPOSITORY'");
+        }
+        if (!keep.matches("all|[1-9]\\d{0,3}")) {
+            throw new ParameterException(
+                    spec.commandLine(), "--keep '" + keep + "': expected a positive number, or all");
+        }
+        ConfigOutline config = ConfigOutline.load(option.file());
+        Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+        String name = "rota-" + config.name() + "-" + Directories.timestamp(now) + ".tar";
+        Path target = out == null ? config.data().resolve(name) : Files.isDirectory(out) ? out.resolve(name) : out;
+        Path directory = target.toAbsolutePath().resolveSibling("");
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw new FileAlreadyExistsException(target.toString(), null, "already exists and is never overwritten");
         }
@@ -74,12 +85,20 @@ Path directory = target.toAbsolutePath().resolveSibling("");
         try {
             write(config, now, partial);
             Backup backup = Backup.verify(partial);
-            if (out != null) { Directories.publish(partial, target); }
-int code = BackupReport.print(backup, out == null ? Path.of(name) : target, spec.commandLine()).code();
-if (repository.given()) {
-    repository.copy(backup.at(out == null ? partial : target), Digest.sha256(Roster.origin(backup.manifest().cluster())).substring(0, 16), keep.equals("all") ? 0 : Integer.parseInt(keep), spec.commandLine().getOut());
-}
-return code;
+            if (out != null) {
+                Directories.publish(partial, target);
+            }
+            int code = BackupReport.print(backup, out == null ? Path.of(name) : target, spec.commandLine())
+                    .code();
+            if (repository.given()) {
+                repository.copy(
+                        backup.at(out == null ? partial : target),
+                        Digest.sha256(Roster.origin(backup.manifest().cluster()))
+                                .substring(0, 16),
+                        keep.equals("all") ? 0 : Integer.parseInt(keep),
+                        spec.commandLine().getOut());
+            }
+            return code;
         } finally {
             Files.deleteIfExists(partial);
         }

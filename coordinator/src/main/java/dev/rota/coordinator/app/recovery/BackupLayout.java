@@ -1,7 +1,7 @@
 package dev.rota.coordinator.app.recovery;
 
-import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.app.common.DataLayout;
+import dev.rota.coordinator.config.MemberDirectory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -18,7 +18,7 @@ final class BackupLayout {
     static final String CONFIG = "coordinator.yaml";
     static final String AUTHORITY = "data/ca/ca-key.pem";
     static final String MEMBERS = "data/" + MemberDirectory.FILE;
-static final int TRAILER_BYTES = 512;
+    static final int TRAILER_BYTES = 512;
     static final String TRAILER_PREFIX = "rota-backup sha256 ";
 
     private static final String DATA = "data/";

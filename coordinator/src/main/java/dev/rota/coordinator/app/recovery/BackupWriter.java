@@ -1,8 +1,8 @@
 package dev.rota.coordinator.app.recovery;
 
-import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.codec.JournalState;
+import dev.rota.coordinator.config.MemberDirectory;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +53,10 @@ final class BackupWriter {
         add(new TarArchiveEntry(BackupLayout.STATE), PRIVATE, state.snapshot());
         addFile(BackupLayout.CONFIG, config.file());
         added.add(config.file());
-        for (Path directory : List.of(DataLayout.authority(config.data()), DataLayout.tls(config.data()), config.data().resolve(MemberDirectory.FILE))) {
+        for (Path directory : List.of(
+                DataLayout.authority(config.data()),
+                DataLayout.tls(config.data()),
+                config.data().resolve(MemberDirectory.FILE))) {
             if (!Files.notExists(directory)) {
                 addTree(directory, false);
             }

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.app.recovery;
 
-import dev.rota.coordinator.config.CoordinatorConfig;
-import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
+import dev.rota.coordinator.config.CoordinatorConfig;
+import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.input.YamlFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,8 +35,9 @@ record ConfigOutline(Path file, String name, Path data, SortedMap<String, String
         String name = map.require("name").word();
         Path data = YamlFiles.path(base, map.require("data"));
         SortedMap<String, String> peers = new TreeMap<>();
-        MemberDirectory.stored(data).forEach(member -> peers.put(member.name(), member.peer().toString()));
-for (YamlNode node : map.get("coordinators").map(YamlNode::list).orElse(List.of())) {
+        MemberDirectory.stored(data)
+                .forEach(member -> peers.put(member.name(), member.peer().toString()));
+        for (YamlNode node : map.get("coordinators").map(YamlNode::list).orElse(List.of())) {
             YamlMap member = node.map();
             peers.put(member.require("name").word(), member.require("peer").word());
         }
@@ -52,13 +53,15 @@ for (YamlNode node : map.get("coordinators").map(YamlNode::list).orElse(List.of(
     }
 
     /** This outline with the coordinators that a backup had learned. */
-ConfigOutline with(List<CoordinatorConfig.Member> learned) {
-    SortedMap<String, String> all = new TreeMap<>(peers);
-    learned.stream().filter(member -> !member.name().equals(name)).forEach(member -> all.putIfAbsent(member.name(), member.peer().toString()));
-    return new ConfigOutline(file, name, data, all, references);
-}
+    ConfigOutline with(List<CoordinatorConfig.Member> learned) {
+        SortedMap<String, String> all = new TreeMap<>(peers);
+        learned.stream()
+                .filter(member -> !member.name().equals(name))
+                .forEach(member -> all.putIfAbsent(member.name(), member.peer().toString()));
+        return new ConfigOutline(file, name, data, all, references);
+    }
 
-/** The directory against which relative paths are resolved. */
+    /** The directory against which relative paths are resolved. */
     Path directory() {
         return file.resolveSibling("");
     }

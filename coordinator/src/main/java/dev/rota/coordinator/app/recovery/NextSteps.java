@@ -52,7 +52,7 @@ final class NextSteps {
         if (!config.peers().isEmpty()) {
             out.println(
                     "  - Start each other coordinator with an empty journal, and run 'rota coordinators add NAME'.");
-out.println("    On a new host, use the command that 'rota tokens create --coordinator NAME' prints.");
+            out.println("    On a new host, use the command that 'rota tokens create --coordinator NAME' prints.");
         }
     }
 }

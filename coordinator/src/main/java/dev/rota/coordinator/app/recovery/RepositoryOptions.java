@@ -1,19 +1,19 @@
 package dev.rota.coordinator.app.recovery;
 
-import java.util.stream.Collectors;
-import java.time.Duration;
-import java.nio.file.Files;
+import dev.rota.internal.restic.Restic;
+import dev.rota.internal.restic.ResticSecrets;
+import dev.rota.internal.restic.Snapshot;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.rota.internal.restic.Restic;
-import dev.rota.internal.restic.ResticSecrets;
-import dev.rota.internal.restic.Snapshot;
-import java.io.PrintWriter;
-import java.time.temporal.ChronoUnit;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** Copies a coordinator's backup to a restic repository, and fetches it from there. */
@@ -25,29 +25,42 @@ final class RepositoryOptions {
     @Option(names = "--repository", paramLabel = "REPOSITORY", description = "A restic repository for the backup.")
     private String repository = "";
 
-    @Option(names = "--secrets", paramLabel = "FILE", description = "The file with the repository's password and credentials. Default: /etc/rota/restic.env.")
+    @Option(
+            names = "--secrets",
+            paramLabel = "FILE",
+            description = "The file with the repository's password and credentials. Default: /etc/rota/restic.env.")
     private Path secrets = ResticSecrets.DEFAULT_FILE;
 
-    boolean given() { return !repository.isEmpty(); }
+    boolean given() {
+        return !repository.isEmpty();
+    }
 
     /** Copies a verified backup, and forgets this coordinator's snapshots beyond the newest {@code keep}, unless that is 0. */
     void copy(Backup backup, String installation, int keep, PrintWriter out) throws IOException, InterruptedException {
         Restic restic = restic();
         String name = backup.manifest().coordinator();
-        List<Snapshot> earlier = snapshots(restic).stream().filter(snapshot -> snapshot.tag(NAME).equals(name) && snapshot.tag(Restic.INSTALLATION).equals(installation)).toList();
-        Path directory = Files.createTempDirectory(backup.file().toAbsolutePath().resolveSibling(""), ".rota-copy");
+        List<Snapshot> earlier = snapshots(restic).stream()
+                .filter(snapshot -> snapshot.tag(NAME).equals(name)
+                        && snapshot.tag(Restic.INSTALLATION).equals(installation))
+                .toList();
+        Path directory =
+                Files.createTempDirectory(backup.file().toAbsolutePath().resolveSibling(""), ".rota-copy");
         try {
             Files.createLink(directory.resolve(FILE), backup.file());
-            String id = restic.backup(directory, Map.of("kind", NAME, NAME, name, Restic.INSTALLATION, installation), bytes -> {}).id();
+            String id = restic.backup(
+                            directory, Map.of("kind", NAME, NAME, name, Restic.INSTALLATION, installation), bytes -> {})
+                    .id();
             out.println("Copied it to " + repository + " as snapshot " + Snapshot.shortId(id) + ".");
         } finally {
             Files.deleteIfExists(directory.resolve(FILE));
             Files.delete(directory);
         }
         try {
-            var unused = restic.forget(earlier.stream().skip(keep == 0 ? earlier.size() : keep - 1).toList());
+            var unused = restic.forget(
+                    earlier.stream().skip(keep == 0 ? earlier.size() : keep - 1).toList());
         } catch (IOException e) {
-            out.println("warning: old copies were not removed: " + e.getMessage() + "; for an append-only repository, give --keep all");
+            out.println("warning: old copies were not removed: " + e.getMessage()
+                    + "; for an append-only repository, give --keep all");
         }
     }
 
@@ -55,11 +68,20 @@ final class RepositoryOptions {
     Path fetch(Optional<String> named, Path directory, PrintWriter out) throws IOException, InterruptedException {
         Restic restic = restic();
         Map<String, Snapshot> newest = new LinkedHashMap<>();
-        snapshots(restic).stream().filter(snapshot -> named.map(name -> Snapshot.isNamedBy(snapshot.id(), name) || snapshot.tag(NAME).equals(name)).orElse(true))
-            .forEach(snapshot -> newest.putIfAbsent(snapshot.tag(Restic.INSTALLATION) + snapshot.tag(NAME), snapshot));
+        snapshots(restic).stream()
+                .filter(snapshot -> named.map(name -> Snapshot.isNamedBy(snapshot.id(), name)
+                                || snapshot.tag(NAME).equals(name))
+                        .orElse(true))
+                .forEach(snapshot ->
+                        newest.putIfAbsent(snapshot.tag(Restic.INSTALLATION) + snapshot.tag(NAME), snapshot));
         if (newest.size() != 1) {
-            throw new IOException(newest.isEmpty() ? repository + " has no backup of " + named.orElse("a coordinator")
-                : repository + " has backups of several coordinators; choose a snapshot with --from: " + newest.values().stream().map(RepositoryOptions::describe).collect(Collectors.joining(", ")));
+            throw new IOException(
+                    newest.isEmpty()
+                            ? repository + " has no backup of " + named.orElse("a coordinator")
+                            : repository + " has backups of several coordinators; choose a snapshot with --from: "
+                                    + newest.values().stream()
+                                            .map(RepositoryOptions::describe)
+                                            .collect(Collectors.joining(", ")));
         }
         Snapshot snapshot = newest.values().iterator().next();
         restic.restore(snapshot, Optional.empty(), directory);
@@ -68,10 +90,15 @@ final class RepositoryOptions {
     }
 
     private static String describe(Snapshot snapshot) {
-        return Snapshot.shortId(snapshot.id()) + " (" + snapshot.tag(NAME) + " on " + snapshot.host() + ", " + snapshot.time().truncatedTo(ChronoUnit.SECONDS) + ")";
+        return Snapshot.shortId(snapshot.id()) + " (" + snapshot.tag(NAME) + " on " + snapshot.host() + ", "
+                + snapshot.time().truncatedTo(ChronoUnit.SECONDS) + ")";
     }
 
-    private static List<Snapshot> snapshots(Restic restic) throws IOException, InterruptedException { return restic.snapshots("kind", NAME, FOR_LISTS); }
+    private static List<Snapshot> snapshots(Restic restic) throws IOException, InterruptedException {
+        return restic.snapshots("kind", NAME, FOR_LISTS);
+    }
 
-    private Restic restic() throws IOException { return new Restic(repository, ResticSecrets.read(secrets), Optional.empty()); }
+    private Restic restic() throws IOException {
+        return new Restic(repository, ResticSecrets.read(secrets), Optional.empty());
+    }
 }

@@ -1,10 +1,7 @@
 package dev.rota.coordinator.app.recovery;
-import com.google.common.io.RecursiveDeleteOption;
-import com.google.common.io.MoreFiles;
-import picocli.CommandLine.ParameterException;
 
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.codec.JournalState;
@@ -15,11 +12,14 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** {@code rota-coordinator restore}: sets a coordinator up from a backup, as the only voter. */
@@ -35,11 +35,15 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "The coordinator's configuration file. If it does not exist, it is taken from the backup.")
     private Path configFile;
 
-    @Option(names = "--from", paramLabel = "FILE", description = "A file written by 'rota-coordinator backup'. With --repository: a snapshot or a coordinator's name; default: the newest backup.")
-private @Nullable String from;
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description =
+                    "A file written by 'rota-coordinator backup'. With --repository: a snapshot or a coordinator's name; default: the newest backup.")
+    private @Nullable String from;
 
-@Mixin
-private RepositoryOptions repository;
+    @Mixin
+    private RepositoryOptions repository;
 
     @Mixin
     private PeerCheck peers;
@@ -52,25 +56,33 @@ private RepositoryOptions repository;
 
     @Override
     public Integer call() throws IOException, JournalException, InterruptedException {
-if (!repository.given()) {
-    if (from == null) { throw new ParameterException(spec.commandLine(), "Missing required option: '--from=FILE' or '--repository=REPOSITORY'"); }
-    return restore(Path.of(from));
-}
-// The backup may be larger than a /tmp that is in memory.
-Path directory = Files.createTempDirectory(Path.of("/var/tmp"), "rota-restore");
-try {
-    return restore(repository.fetch(Optional.ofNullable(from), directory.resolve("snapshot"), spec.commandLine().getOut()));
-} finally {
-    MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
-} }
+        if (!repository.given()) {
+            if (from == null) {
+                throw new ParameterException(
+                        spec.commandLine(), "Missing required option: '--from=FILE' or '--repository=REPOSITORY'");
+            }
+            return restore(Path.of(from));
+        }
+        // The backup may be larger than a /tmp that is in memory.
+        Path directory = Files.createTempDirectory(Path.of("/var/tmp"), "rota-restore");
+        try {
+            return restore(repository.fetch(
+                    Optional.ofNullable(from),
+                    directory.resolve("snapshot"),
+                    spec.commandLine().getOut()));
+        } finally {
+            MoreFiles.deleteRecursively(directory, RecursiveDeleteOption.ALLOW_INSECURE);
+        }
+    }
 
-private int restore(Path file) throws IOException, JournalException { Backup backup = Backup.verify(file);
+    private int restore(Path file) throws IOException, JournalException {
+        Backup backup = Backup.verify(file);
         BackupManifest manifest = backup.manifest();
         ConfigOutline config = Files.notExists(configFile)
                 ? ConfigOutline.of(configFile, YamlDocument.parse(backup.config(), file + ":" + BackupLayout.CONFIG))
                 : ConfigOutline.load(configFile);
         config = config.with(backup.learnedMembers());
-Restoration restoration = Restoration.prepare(backup, config);
+        Restoration restoration = Restoration.prepare(backup, config);
         peers.requireStopped(config);
         Instant now = Instant.now();
         JournalState state = RecoveryHold.apply(

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.coordinator.domain.Mode;
 import dev.rota.contract.Activation;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -51,7 +51,7 @@ final class OperationCodec {
                         .rollout());
             case RESTORE -> restore(first);
             case RESTART -> new Operation.Restart();
-case BACKUP -> new Operation.Backup(first.mode() == Mode.FULL_STOP);
+            case BACKUP -> new Operation.Backup(first.mode() == Mode.FULL_STOP);
             case RECONFIGURE -> decode(r.getReconfiguration());
             case RELOAD -> ReloadCodec.decode(r.getReload(), first.rollbackOf().map(RollbackSource::rollout));
             case PATCH -> ReloadCodec.decode(r.getPatch());
@@ -130,7 +130,7 @@ case BACKUP -> new Operation.Backup(first.mode() == Mode.FULL_STOP);
                         "",
                         q.getAgain());
             case RESTART -> new OperationRequest.Restart();
-case BACKUP -> new OperationRequest.Backup();
+            case BACKUP -> new OperationRequest.Backup();
             case RECONFIGURE ->
                 new OperationRequest.Reconfigure(
                         r.getReconfiguration().getRestart(),
@@ -190,10 +190,12 @@ case BACKUP -> new OperationRequest.Backup();
         }
 
         @Override
-public OperationRecord.Builder backup(OperationRequest.Backup r) { return to; }
+        public OperationRecord.Builder backup(OperationRequest.Backup r) {
+            return to;
+        }
 
-@Override
-public OperationRecord.Builder reconfigure(OperationRequest.Reconfigure r) {
+        @Override
+        public OperationRecord.Builder reconfigure(OperationRequest.Reconfigure r) {
             return to.setReconfiguration(
                     ReconfigurationRecord.newBuilder().setRestart(r.restart()).setLastGood(r.lastGood()));
         }

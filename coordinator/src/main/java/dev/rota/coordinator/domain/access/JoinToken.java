@@ -43,5 +43,7 @@ public record JoinToken(
         return new JoinToken(sha256, holder, role, cluster, zone, by, expiresAt, keySha256);
     }
 
-public JoinToken withRole(String next) { return new JoinToken(sha256, principal, next, cluster, zone, by, expiresAt, usedWithKey); }
+    public JoinToken withRole(String next) {
+        return new JoinToken(sha256, principal, next, cluster, zone, by, expiresAt, usedWithKey);
+    }
 }

@@ -44,6 +44,8 @@ public record Scope(SortedSet<String> clusters, SortedSet<String> operations, Se
                 && (modes.isEmpty() || modes.contains(mode));
     }
 
-private static boolean restarts(String operation, Mode mode) {
-return operation.equals(OperationKind.RECONFIGURE.label()) || (operation.equals(OperationKind.BACKUP.label()) && mode == Mode.FULL_STOP); }
+    private static boolean restarts(String operation, Mode mode) {
+        return operation.equals(OperationKind.RECONFIGURE.label())
+                || (operation.equals(OperationKind.BACKUP.label()) && mode == Mode.FULL_STOP);
+    }
 }

@@ -3,6 +3,7 @@ package dev.rota.coordinator.domain.data;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+
 /**
  * Where a cluster's backups are copied to.
  *
@@ -21,7 +22,8 @@ public record CopyPolicy(String repository, boolean required, int keep, Duration
 
         /** Empty if the cluster has no repository. */
         public Optional<CopyPolicy> of(String cluster) {
-            return Optional.of(clusters.getOrDefault(cluster, otherwise)).filter(policy -> !policy.repository().isEmpty());
+            return Optional.of(clusters.getOrDefault(cluster, otherwise))
+                    .filter(policy -> !policy.repository().isEmpty());
         }
     }
 }

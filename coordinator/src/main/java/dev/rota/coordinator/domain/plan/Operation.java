@@ -1,6 +1,5 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.coordinator.script.Runs;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
 import java.util.Optional;
@@ -13,7 +12,9 @@ public sealed interface Operation
         permits Operation.Upgrade,
                 Operation.Rollback,
                 Operation.Restore,
-                Operation.Restart, Operation.Backup, Reload,
+                Operation.Restart,
+                Operation.Backup,
+                Reload,
                 Reconfiguration,
                 Patch,
                 Operation.Repair,
@@ -68,15 +69,19 @@ public sealed interface Operation
     }
 
     /** Takes the recipe's backup. If that needs a stopped product, it is a restart of all nodes with the backup in between. */
-record Backup(boolean stops) implements Operation {
-@Override
-public OperationKind kind() { return OperationKind.BACKUP; }
+    record Backup(boolean stops) implements Operation {
+        @Override
+        public OperationKind kind() {
+            return OperationKind.BACKUP;
+        }
 
-@Override
-public boolean keepsNodesInService() { return !stops; }
-}
+        @Override
+        public boolean keepsNodesInService() {
+            return !stops;
+        }
+    }
 
-/** Runs the compensations that earlier rollouts left pending. */
+    /** Runs the compensations that earlier rollouts left pending. */
     record Repair() implements Operation {
         @Override
         public OperationKind kind() {
@@ -138,7 +143,8 @@ public boolean keepsNodesInService() { return !stops; }
     /** Whether the cluster's metric gates apply. They must not delay the recovery of a failing service. */
     default boolean gatedByMetrics() {
         return switch (kind()) {
-            case UPGRADE, RESTART, RECONFIGURE, PATCH, RELOAD -> !recovers(); case BACKUP, ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE -> false;
+            case UPGRADE, RESTART, RECONFIGURE, PATCH, RELOAD -> !recovers();
+            case BACKUP, ROLLBACK, RESTORE, REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
 
@@ -158,7 +164,8 @@ public boolean keepsNodesInService() { return !stops; }
     /** Whether the product is stopped and started again with the same release and data. */
     default boolean restartsInPlace() {
         return switch (kind()) {
-            case RESTART, PATCH -> true; case RECONFIGURE, BACKUP -> !keepsNodesInService();
+            case RESTART, PATCH -> true;
+            case RECONFIGURE, BACKUP -> !keepsNodesInService();
             case UPGRADE, ROLLBACK, RESTORE, RELOAD, REPAIR, FINALIZE, SELF_UPGRADE -> false;
         };
     }
@@ -167,7 +174,8 @@ public boolean keepsNodesInService() { return !stops; }
     default boolean onlyCompensates() {
         return switch (kind()) {
             case REPAIR -> true;
-            case UPGRADE, ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, RELOAD, PATCH, FINALIZE, SELF_UPGRADE -> false;
+            case UPGRADE, ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, RELOAD, PATCH, FINALIZE, SELF_UPGRADE ->
+                false;
         };
     }
 

@@ -30,9 +30,9 @@ public record Reason(Code code, String sentence, boolean decided, Optional<Citat
         /** Nothing is installed: the leftovers of earlier rollouts are undone. */
         LEFT_OVER,
         /** Nothing is installed: the nodes are restarted with the release they have. */
-RESTART,
-/** The recipe decides whether a backup needs a stop. */
-BACKUP,
+        RESTART,
+        /** The recipe decides whether a backup needs a stop. */
+        BACKUP,
         /** The product reloads modules while it runs. */
         RELOAD,
         /** In a reload: the modules in which the nodes differ. */

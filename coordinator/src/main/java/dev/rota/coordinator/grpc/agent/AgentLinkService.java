@@ -1,6 +1,4 @@
 package dev.rota.coordinator.grpc.agent;
-import dev.rota.wire.agent.v1.CoordinatorName;
-import dev.rota.wire.agent.v1.IdentifyRequest;
 
 import dev.rota.coordinator.grpc.transport.ArtifactSender;
 import dev.rota.coordinator.grpc.transport.Callers;
@@ -14,7 +12,9 @@ import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.ArtifactChunk;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.agent.v1.CoordinatorName;
 import dev.rota.wire.agent.v1.FetchArtifactRequest;
+import dev.rota.wire.agent.v1.IdentifyRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -61,7 +61,8 @@ public final class AgentLinkService extends AgentLinkGrpc.AgentLinkImplBase impl
         long everyMs = settings.heartbeat().toMillis();
         ScheduledFuture<?> unused =
                 watcher.scheduleWithFixedDelay(this::endSilentStreams, everyMs, everyMs, TimeUnit.MILLISECONDS);
-unused = watcher.scheduleWithFixedDelay(() -> streams.forEach(AgentStream::announceCoordinators), 1, 1, TimeUnit.SECONDS);
+        unused = watcher.scheduleWithFixedDelay(
+                () -> streams.forEach(AgentStream::announceCoordinators), 1, 1, TimeUnit.SECONDS);
     }
 
     private static ScheduledExecutorService watcher() {
@@ -96,16 +97,18 @@ unused = watcher.scheduleWithFixedDelay(() -> streams.forEach(AgentStream::annou
     }
 
     @Override
-public void identify(IdentifyRequest request, StreamObserver<CoordinatorName> out) {
-    try {
-        var unused = Callers.requireAgent();
-        out.onNext(CoordinatorName.newBuilder().setName(leadership.own()).build());
-        out.onCompleted();
-    } catch (StatusRuntimeException refused) { out.onError(refused); }
-}
+    public void identify(IdentifyRequest request, StreamObserver<CoordinatorName> out) {
+        try {
+            var unused = Callers.requireAgent();
+            out.onNext(CoordinatorName.newBuilder().setName(leadership.own()).build());
+            out.onCompleted();
+        } catch (StatusRuntimeException refused) {
+            out.onError(refused);
+        }
+    }
 
-@Override
-public void fetchArtifact(FetchArtifactRequest request, StreamObserver<ArtifactChunk> out) {
+    @Override
+    public void fetchArtifact(FetchArtifactRequest request, StreamObserver<ArtifactChunk> out) {
         boolean agent = false;
         try {
             agent = Callers.requireAgentOrCoordinator();

@@ -53,8 +53,13 @@ final class AgentMessageLimits {
                 bounds.text("test_account.account", message.getTestAccount().getAccount(), NAME);
                 bounds.text("test_account.error", message.getTestAccount().getError(), SENTENCE);
             }
-            case HEARTBEAT -> { bounds.time("heartbeat.at", message.getHeartbeat().getAt());
-bounds.text("heartbeat.other_coordinators_unreachable", message.getHeartbeat().getOtherCoordinatorsUnreachable(), SENTENCE); }
+            case HEARTBEAT -> {
+                bounds.time("heartbeat.at", message.getHeartbeat().getAt());
+                bounds.text(
+                        "heartbeat.other_coordinators_unreachable",
+                        message.getHeartbeat().getOtherCoordinatorsUnreachable(),
+                        SENTENCE);
+            }
             case REHEARSAL_PROGRESS, REHEARSAL_RESULT -> {
                 // The receiver truncates them: a refused result would be sent again on every reconnect.
             }
@@ -144,9 +149,15 @@ bounds.text("heartbeat.other_coordinators_unreachable", message.getHeartbeat().g
         texts("backups.problems", list.getProblemsList(), 20, 500);
         count("backups.replaced", list.getReplacedCount(), 200);
         count("backups.copies", list.getCopiesCount(), 200);
-texts("backups.copy_problems", List.of(list.getRepositoryProblem(), list.getCopyFailure()), 2, SENTENCE);
-list.getCopiesList().forEach(copy -> texts("backups.copies", List.of(copy.getSnapshot(), copy.getHolder()), 2, WORD));
-Stream.of(list.getBackupsList().stream(), list.getReplacedList().stream(), list.getCopiesList().stream().map(copy -> copy.getBackup())).flatMap(backups -> backups).forEach(b -> {
+        texts("backups.copy_problems", List.of(list.getRepositoryProblem(), list.getCopyFailure()), 2, SENTENCE);
+        list.getCopiesList()
+                .forEach(copy -> texts("backups.copies", List.of(copy.getSnapshot(), copy.getHolder()), 2, WORD));
+        Stream.of(
+                        list.getBackupsList().stream(),
+                        list.getReplacedList().stream(),
+                        list.getCopiesList().stream().map(copy -> copy.getBackup()))
+                .flatMap(backups -> backups)
+                .forEach(b -> {
                     time("backups.keep_until", b.getKeepUntil());
                     time("backups.at", b.getAt());
                     texts("backups", List.of(b.getRollout(), b.getHop(), b.getVersion(), b.getSha256()), 4, WORD);

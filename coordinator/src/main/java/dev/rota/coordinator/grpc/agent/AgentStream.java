@@ -1,11 +1,10 @@
 package dev.rota.coordinator.grpc.agent;
 
-import dev.rota.wire.agent.v1.CoordinatorAddresses;
-import java.util.List;
 import dev.rota.coordinator.grpc.transport.LeaderRedirect;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.coordinator.port.Leadership;
 import dev.rota.wire.agent.v1.AgentMessage;
+import dev.rota.wire.agent.v1.CoordinatorAddresses;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.HeartbeatAck;
 import dev.rota.wire.agent.v1.Hello;
@@ -15,6 +14,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
@@ -37,7 +37,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
     private volatile boolean ended;
     private volatile String instance = "";
     private volatile List<String> announced = List.of();
-private boolean greeted;
+    private boolean greeted;
     private int backlog;
 
     AgentStream(
@@ -136,7 +136,8 @@ private boolean greeted;
     private Welcome welcome() {
         return Welcome.newBuilder()
                 .setTerm(events.term())
-                .setAcceptsUnchangedLists(true).setCoordinators(coordinators())
+                .setAcceptsUnchangedLists(true)
+                .setCoordinators(coordinators())
                 .setCoordinatorVersion(settings.version())
                 .setHeartbeatMs((int) settings.heartbeat().toMillis())
                 .setObserveMs((int) settings.observe().toMillis())
@@ -145,20 +146,27 @@ private boolean greeted;
     }
 
     private CoordinatorAddresses coordinators() {
-    announced = leadership.addresses();
-    return CoordinatorAddresses.newBuilder().addAllAddresses(announced).setLeader(leadership.own()).build();
-}
+        announced = leadership.addresses();
+        return CoordinatorAddresses.newBuilder()
+                .addAllAddresses(announced)
+                .setLeader(leadership.own())
+                .build();
+    }
 
-/** Sends the coordinators' addresses if they have changed since the welcome. */
-void announceCoordinators() {
-    if (!announced.equals(leadership.addresses())) {
-        synchronized (slot) {
-            if (equals(slot.current())) { send(CoordinatorMessage.newBuilder().setCoordinators(coordinators()).build()); }
+    /** Sends the coordinators' addresses if they have changed since the welcome. */
+    void announceCoordinators() {
+        if (!announced.equals(leadership.addresses())) {
+            synchronized (slot) {
+                if (equals(slot.current())) {
+                    send(CoordinatorMessage.newBuilder()
+                            .setCoordinators(coordinators())
+                            .build());
+                }
+            }
         }
     }
-}
 
-private void deliver(AgentMessage message) {
+    private void deliver(AgentMessage message) {
         synchronized (slot) {
             if (!equals(slot.current())) {
                 return;

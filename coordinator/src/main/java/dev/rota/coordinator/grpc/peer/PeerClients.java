@@ -88,7 +88,9 @@ public final class PeerClients implements ArtifactPeers, NotificationPeers, Auto
                         d.getFeatureLevel(),
                         d.getReloadProblem(),
                         d.getVersion(),
-                        d.getConsoleUrl(), d.getPeer(), d.getSharedSettingsMap()));
+                        d.getConsoleUrl(),
+                        d.getPeer(),
+                        d.getSharedSettingsMap()));
     }
 
     @Override

@@ -60,7 +60,7 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
         this.notices = notices;
         this.holder = holder;
         this.executor = executor;
-        
+
         this.clock = clock;
         this.description = description;
     }
@@ -103,7 +103,8 @@ public final class PeerService extends PeerGrpc.PeerImplBase {
     public void describe(DescribeRequest q, StreamObserver<Description> to) {
         try {
             Callers.requireCoordinator();
-            to.onNext(description.get().toBuilder().setFeatureLevel(FeatureLevel.SUPPORTED)
+            to.onNext(description.get().toBuilder()
+                    .setFeatureLevel(FeatureLevel.SUPPORTED)
                     .setAt(TimeCodec.timestamp(clock.now()))
                     .build());
             to.onCompleted();

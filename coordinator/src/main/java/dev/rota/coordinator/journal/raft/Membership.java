@@ -253,7 +253,8 @@ public final class Membership {
                     + " return to that directory, or replace the coordinator: rota coordinators remove " + name
                     + ", start this one, rota coordinators add " + name + WITHOUT_MAJORITY);
         } else {
-            once("this coordinator is not a member yet; unless it has joined with a token, run rota coordinators add " + name);
+            once("this coordinator is not a member yet; unless it has joined with a token, run rota coordinators add "
+                    + name);
         }
     }
 

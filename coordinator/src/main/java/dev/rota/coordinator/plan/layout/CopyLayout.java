@@ -1,19 +1,19 @@
 package dev.rota.coordinator.plan.layout;
 
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import dev.rota.coordinator.domain.plan.Operation;
-import java.util.Optional;
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.contract.Recipe;
-import dev.rota.coordinator.domain.plan.Turns;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.Turns;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Adds the steps that copy a finished plan's backups: one among its preparations, and one after everything else. */
 public final class CopyLayout {
@@ -30,20 +30,34 @@ public final class CopyLayout {
     /** The nodes whose backups are worth a copy. A recovery must not depend on a repository, and a restart changes no data. */
     public static List<String> candidates(Plan plan) {
         boolean copied = plan.operation() instanceof Operation.Upgrade || plan.operation() instanceof Operation.Backup;
-        return plan.batches().stream().flatMap(batch -> batch.lanes().stream())
-            .filter(lane -> copied && lane.steps().stream().anyMatch(step -> step.phase() == Phase.BACKUP)).map(Lane::node).distinct().toList();
+        return plan.batches().stream()
+                .flatMap(batch -> batch.lanes().stream())
+                .filter(lane -> copied && lane.steps().stream().anyMatch(step -> step.phase() == Phase.BACKUP))
+                .map(Lane::node)
+                .distinct()
+                .toList();
     }
 
     /** No index of an upgrade's batches changes. Only a backup, which refers to none, may need a new first batch. */
     public static Plan added(Plan plan, List<String> nodes) {
-        if (nodes.isEmpty()) { return plan; }
+        if (nodes.isEmpty()) {
+            return plan;
+        }
         List<Batch> batches = new ArrayList<>(plan.batches());
         Batch first = batches.get(0);
         if (first.has(Phase.STAGE) || first.has(Phase.CHECK)) {
             Map<String, List<PlannedStep>> steps = new LinkedHashMap<>();
             first.lanes().forEach(lane -> steps.put(lane.node(), new ArrayList<>(lane.steps())));
-            nodes.forEach(node -> steps.computeIfAbsent(node, any -> new ArrayList<>()).add(0, PREPARE));
-            batches.set(0, new Batch(first.title(), steps.entrySet().stream().map(lane -> new Lane(lane.getKey(), lane.getValue())).toList(), first.safePoint()));
+            nodes.forEach(node ->
+                    steps.computeIfAbsent(node, any -> new ArrayList<>()).add(0, PREPARE));
+            batches.set(
+                    0,
+                    new Batch(
+                            first.title(),
+                            steps.entrySet().stream()
+                                    .map(lane -> new Lane(lane.getKey(), lane.getValue()))
+                                    .toList(),
+                            first.safePoint()));
         } else if (plan.operation() instanceof Operation.Backup && plan.turns().equals(Turns.PLAIN)) {
             batches.add(0, batch("prepare", nodes, PREPARE));
         }
@@ -52,6 +66,7 @@ public final class CopyLayout {
     }
 
     private static Batch batch(String title, List<String> nodes, PlannedStep step) {
-        return new Batch(title, nodes.stream().map(node -> new Lane(node, List.of(step))).toList(), true);
+        return new Batch(
+                title, nodes.stream().map(node -> new Lane(node, List.of(step))).toList(), true);
     }
 }

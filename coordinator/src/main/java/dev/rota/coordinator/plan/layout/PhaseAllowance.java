@@ -54,9 +54,10 @@ public final class PhaseAllowance {
     }
 
     private Duration work(PlannedStep step) {
-if (step.phase().copies()) {
-// The service does not wait for a copy, so it may outlast the window.
-return Duration.ZERO; }
+        if (step.phase().copies()) {
+            // The service does not wait for a copy, so it may outlast the window.
+            return Duration.ZERO;
+        }
         if (step.phase().runsCommand()) {
             // The measurements of this phase may be those of another command.
             return step.within();

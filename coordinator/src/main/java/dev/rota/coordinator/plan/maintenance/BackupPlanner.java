@@ -1,25 +1,25 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import java.time.Duration;
-import java.util.List;
+import dev.rota.contract.Phase;
+import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Operation;
-import java.util.Optional;
-import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reason;
+import dev.rota.coordinator.domain.plan.RollbackNote;
+import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanBuilder;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.domain.plan.Reason;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.domain.plan.RollbackNote;
-import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.plan.PlanResult.Refused;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** Plans the recipe's backup without any other change. The product is stopped only if the recipe needs that. */
 public final class BackupPlanner {
@@ -27,26 +27,58 @@ public final class BackupPlanner {
 
     public static PlanResult plan(PlanInputs in, PlanRequest request) {
         Recipe.PhaseSpec spec = in.recipe().phases().get(Phase.BACKUP);
-        if (spec == null) { return new Refused(RefusalCode.RECIPE_UNFIT, "the recipe " + in.recipe().name() + " has no phase backup"); }
+        if (spec == null) {
+            return new Refused(
+                    RefusalCode.RECIPE_UNFIT, "the recipe " + in.recipe().name() + " has no phase backup");
+        }
         SameVersionPlan staying = new SameVersionPlan(in, request);
         Optional<Refused> refused = staying.refused(false);
-        if (refused.isPresent()) { return refused.get(); }
-        List<String> running = in.cluster().nodeNames().stream().filter(node -> !in.stopped().contains(node)).toList();
-        if (running.isEmpty() || (spec.stopped() && !in.stopped().isEmpty())) {
-            return new Refused(RefusalCode.VERSION_UNKNOWN, "the product is not running on " + NameLists.text(in.stopped()), "a backup would have to start it, so start it first");
+        if (refused.isPresent()) {
+            return refused.get();
         }
-        return spec.stopped() ? RestartPlanner.planBackup(in, request) : whileServing(in, request, spec, running, staying);
+        List<String> running = in.cluster().nodeNames().stream()
+                .filter(node -> !in.stopped().contains(node))
+                .toList();
+        if (running.isEmpty() || (spec.stopped() && !in.stopped().isEmpty())) {
+            return new Refused(
+                    RefusalCode.VERSION_UNKNOWN,
+                    "the product is not running on " + NameLists.text(in.stopped()),
+                    "a backup would have to start it, so start it first");
+        }
+        return spec.stopped()
+                ? RestartPlanner.planBackup(in, request)
+                : whileServing(in, request, spec, running, staying);
     }
 
-    private static PlanResult whileServing(PlanInputs in, PlanRequest request, Recipe.PhaseSpec spec, List<String> running, SameVersionPlan staying) {
-        Optional<Duration> estimate = Optional.ofNullable(in.measured().get(Phase.BACKUP)).or(spec::estimate);
-        List<Plan.PlannedStep> steps = List.of(new Plan.PlannedStep(Phase.BACKUP, spec.on(), spec.within(), true, estimate, false));
-        Plan.Batch batch = new Plan.Batch("back up", running.stream().map(node -> new Plan.Lane(node, steps)).toList(), true);
-        PlannedHop hop = new PlannedHop(staying.version(), staying.version(), 0, Mode.SOFT, Recipe.FullStop.STOP_ALL,
-            List.of(new Reason(Reason.Code.BACKUP, "the nodes are backed up while they serve", true)), List.of(), false, staying.artifact(),
-            List.of(new RollbackNote(true, "the release and the data are unchanged", Optional.empty())), RollbackPath.NONE, Optional.empty());
-        return new PlanResult.Planned(PlanBuilder.of(in, request, in::member).replicasCompared(false).basis(PlanBasis.stopped(in.stopped()))
-            .build(new Operation.Backup(false), List.of(hop), List.of(batch))
-            .withWarnings(in.stopped().stream().map(node -> node + " is not running, and is not backed up").toList()));
+    private static PlanResult whileServing(
+            PlanInputs in, PlanRequest request, Recipe.PhaseSpec spec, List<String> running, SameVersionPlan staying) {
+        Optional<Duration> estimate =
+                Optional.ofNullable(in.measured().get(Phase.BACKUP)).or(spec::estimate);
+        List<Plan.PlannedStep> steps =
+                List.of(new Plan.PlannedStep(Phase.BACKUP, spec.on(), spec.within(), true, estimate, false));
+        Plan.Batch batch = new Plan.Batch(
+                "back up",
+                running.stream().map(node -> new Plan.Lane(node, steps)).toList(),
+                true);
+        PlannedHop hop = new PlannedHop(
+                staying.version(),
+                staying.version(),
+                0,
+                Mode.SOFT,
+                Recipe.FullStop.STOP_ALL,
+                List.of(new Reason(Reason.Code.BACKUP, "the nodes are backed up while they serve", true)),
+                List.of(),
+                false,
+                staying.artifact(),
+                List.of(new RollbackNote(true, "the release and the data are unchanged", Optional.empty())),
+                RollbackPath.NONE,
+                Optional.empty());
+        return new PlanResult.Planned(PlanBuilder.of(in, request, in::member)
+                .replicasCompared(false)
+                .basis(PlanBasis.stopped(in.stopped()))
+                .build(new Operation.Backup(false), List.of(hop), List.of(batch))
+                .withWarnings(in.stopped().stream()
+                        .map(node -> node + " is not running, and is not backed up")
+                        .toList()));
     }
 }

@@ -120,10 +120,13 @@ public final class RestartPlanner {
     }
 
     /** Plans a full stop in which the nodes are backed up. */
-static PlanResult planBackup(PlanInputs in, PlanRequest request) {
-return new RestartPlanner(in, request, new Operation.Backup(true), in.cluster().nodes(), Optional.empty()).plan(); }
+    static PlanResult planBackup(PlanInputs in, PlanRequest request) {
+        return new RestartPlanner(
+                        in, request, new Operation.Backup(true), in.cluster().nodes(), Optional.empty())
+                .plan();
+    }
 
-/** Plans the turns of a reconfiguration. */
+    /** Plans the turns of a reconfiguration. */
     static PlanResult plan(PlanInputs in, PlanRequest request, Reconfiguration change) {
         List<Inventory.Node> nodes = in.cluster().nodes().stream()
                 .filter(n -> change.nodes().containsKey(n.name()))
@@ -134,7 +137,9 @@ return new RestartPlanner(in, request, new Operation.Backup(true), in.cluster().
     private PlanResult plan() {
         boolean serves = operation.keepsNodesInService();
         boolean backsUp = operation instanceof Operation.Backup;
-boolean stop = backsUp || (!serves && request.options().mode().map(Mode.FULL_STOP::equals).orElseGet(this::alreadyDown));
+        boolean stop = backsUp
+                || (!serves
+                        && request.options().mode().map(Mode.FULL_STOP::equals).orElseGet(this::alreadyDown));
         Optional<Refused> refused = staying.refused(false)
                 .or(() -> staying.canaries(nodes))
                 .or(() -> serves ? Optional.empty() : stop ? noCanaries() : outage());
@@ -228,7 +233,11 @@ boolean stop = backsUp || (!serves && request.options().mode().map(Mode.FULL_STO
         Version version = staying.version();
         ArtifactRef artifact = staying.artifact();
         List<Reason> reasons = new ArrayList<>();
-        reasons.add(operation instanceof Operation.Backup ? new Reason(Code.BACKUP, "the backup of " + recipe.name() + " needs a stop, to be consistent", true) : ModeDecision.operatorChoice(request));
+        reasons.add(
+                operation instanceof Operation.Backup
+                        ? new Reason(
+                                Code.BACKUP, "the backup of " + recipe.name() + " needs a stop, to be consistent", true)
+                        : ModeDecision.operatorChoice(request));
         if (!reasons.get(0).decided()) {
             reasons.add(ModeDecision.notClustered(in, request));
         }

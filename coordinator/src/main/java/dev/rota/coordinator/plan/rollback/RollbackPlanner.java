@@ -250,7 +250,7 @@ public final class RollbackPlanner {
             case REPAIR -> nothingToRollBack("installed nothing: it undid the leftovers of earlier rollouts");
             case RECONFIGURE -> nothingToRollBack("changed only the configuration");
             case BACKUP -> nothingToRollBack("only backed the nodes up");
-case RESTART, PATCH -> nothingToRollBack("restarted the nodes and did not change their release");
+            case RESTART, PATCH -> nothingToRollBack("restarted the nodes and did not change their release");
             case RELOAD ->
                 nothingToRollBack("did not change any node's release: 'rota reload "
                         + in.cluster().name() + " --from DIRECTORY' reloads the previous module files");

@@ -48,8 +48,8 @@ final class FailureText {
             case EXPAND -> "run the expand SQL";
             case CONTRACT -> "run the contract SQL";
             case PREPARE_COPY -> "prepare the copy of its backup";
-case COPY -> "copy its backup";
-case FINALIZE -> "finalize the upgrade";
+            case COPY -> "copy its backup";
+            case FINALIZE -> "finalize the upgrade";
             case BEFORE_TURN, WHILE_STOPPED, AFTER_TURN, RUN -> "run its " + phase.label() + " command";
         };
     }

@@ -116,7 +116,8 @@ public final class NodeRollbackSteps {
             return Optional.of("SQL statements are not undone by rolling back a node");
         }
         if (hop.mode() != Mode.SOFT
-                && !restoresComposeService() && !onlyStoppedForBackup()
+                && !restoresComposeService()
+                && !onlyStoppedForBackup()
                 && !EarlyAbort.canStartAgain(state, node)
                 && state.plan().reconfiguration().isEmpty()) {
             return Optional.of("a single node cannot be rolled back in a full stop");
@@ -172,9 +173,13 @@ public final class NodeRollbackSteps {
     }
 
     /** A single server that was stopped for nothing but its backup can simply be started again. */
-private boolean onlyStoppedForBackup() { return state.plan().operation() instanceof Operation.Backup && state.plan().members().size() == 1 && !begun(Phase.START); }
+    private boolean onlyStoppedForBackup() {
+        return state.plan().operation() instanceof Operation.Backup
+                && state.plan().members().size() == 1
+                && !begun(Phase.START);
+    }
 
-/** Only the plan's failure policy accepts the loss of what the new release has written, which grows while a rollout is held. */
+    /** Only the plan's failure policy accepts the loss of what the new release has written, which grows while a rollout is held. */
     private boolean restoresComposeService() {
         return ComposeProducts.isGeneric(state.plan().product())
                 && state.plan().options().failure().then() != FailurePolicy.Then.HOLD

@@ -28,7 +28,14 @@ import java.util.Set;
  */
 public final class SkipRules {
     private static final Set<Phase> WITHOUT_BEARING = EnumSet.of(
-            Phase.ANNOUNCE, Phase.FINALIZE, Phase.CLEANUP, Phase.BEFORE_TURN, Phase.WHILE_STOPPED, Phase.AFTER_TURN, Phase.PREPARE_COPY, Phase.COPY);
+            Phase.ANNOUNCE,
+            Phase.FINALIZE,
+            Phase.CLEANUP,
+            Phase.BEFORE_TURN,
+            Phase.WHILE_STOPPED,
+            Phase.AFTER_TURN,
+            Phase.PREPARE_COPY,
+            Phase.COPY);
 
     private SkipRules() {}
 

@@ -49,9 +49,11 @@ public final class AccessRecords {
     }
 
     /** Adds a coordinator's address for agents and operators to the running transaction. */
-public void declare(String coordinator, String address) throws Refusal { var unused = proposer.propose(new Entry.CoordinatorDeclared("", coordinator, address)); }
+    public void declare(String coordinator, String address) throws Refusal {
+        var unused = proposer.propose(new Entry.CoordinatorDeclared("", coordinator, address));
+    }
 
-/** Whether the request has already been applied. */
+    /** Whether the request has already been applied. */
     public boolean isRepeated(String requestId) {
         return state.get().requests().containsKey(requestId);
     }

@@ -1,14 +1,14 @@
 package dev.rota.coordinator.runtime.access;
 
 import dev.rota.coordinator.domain.access.Access;
+import dev.rota.coordinator.domain.access.JoinToken;
+import dev.rota.coordinator.domain.access.Principal;
+import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Futures;
-import dev.rota.coordinator.domain.access.JoinToken;
-import dev.rota.coordinator.port.Journal;
+import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.quorum.MemberChanges;
 import java.util.Optional;
-import dev.rota.coordinator.domain.access.Principal;
-import dev.rota.coordinator.runtime.loop.Refusal;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,31 +39,49 @@ public final class CoordinatorPromotion {
 
     /** Promotes at most one coordinator, without waiting. */
     public void poll() {
-        Optional<String> ready = records.get().tokens().values().stream().filter(CoordinatorPromotion::isPending)
-                .map(token -> token.principal().name()).filter(this::isReady).findFirst();
-        if (ready.isEmpty() || !busy.compareAndSet(false, true)) { return; }
+        Optional<String> ready = records.get().tokens().values().stream()
+                .filter(CoordinatorPromotion::isPending)
+                .map(token -> token.principal().name())
+                .filter(this::isReady)
+                .findFirst();
+        if (ready.isEmpty() || !busy.compareAndSet(false, true)) {
+            return;
+        }
         String name = ready.get();
-        var unused = changes.add(name).thenCompose(added -> records.transaction(() -> complete(name))).whenComplete((done, failure) -> {
-            busy.set(false);
-            if (failure != null) { LOG.warn("coordinator {} is not a voter yet: {}", name, Futures.reason(failure)); }
-        });
+        var unused = changes.add(name)
+                .thenCompose(added -> records.transaction(() -> complete(name)))
+                .whenComplete((done, failure) -> {
+                    busy.set(false);
+                    if (failure != null) {
+                        LOG.warn("coordinator {} is not a voter yet: {}", name, Futures.reason(failure));
+                    }
+                });
     }
 
     private static boolean isPending(JoinToken token) {
-        return token.principal().kind() == Principal.Kind.COORDINATOR && token.used() && token.role().equals(PENDING);
+        return token.principal().kind() == Principal.Kind.COORDINATOR
+                && token.used()
+                && token.role().equals(PENDING);
     }
 
     /** A description proves that the address for agents works too. */
     private boolean isReady(String name) {
-        if (!members.leads() || !members.isDeclared(name)) { return false; }
-        return members.find(name).filter(member -> member.role() != Journal.Role.LEARNER
-                || (member.behind().orElse(Long.MAX_VALUE) <= MAX_BEHIND && members.description(name).isPresent())).isPresent();
+        if (!members.leads() || !members.isDeclared(name)) {
+            return false;
+        }
+        return members.find(name)
+                .filter(member -> member.role() != Journal.Role.LEARNER
+                        || (member.behind().orElse(Long.MAX_VALUE) <= MAX_BEHIND
+                                && members.description(name).isPresent()))
+                .isPresent();
     }
 
     private boolean complete(String name) throws Refusal {
         Access access = records.get();
         for (JoinToken token : records.get().tokens().values()) {
-            if (isPending(token) && token.principal().name().equals(name)) { access = access.with(token.withRole(DONE)); }
+            if (isPending(token) && token.principal().name().equals(name)) {
+                access = access.with(token.withRole(DONE));
+            }
         }
         records.put("", access);
         return true;

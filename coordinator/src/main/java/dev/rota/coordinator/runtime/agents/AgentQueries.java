@@ -25,8 +25,8 @@ public final class AgentQueries {
     private static final Duration FOR_BACKUPS = Duration.ofSeconds(5);
 
     /** The agent gives a repository 20 seconds. */
-private static final Duration FOR_COPIES = Duration.ofSeconds(25);
-/** Allows for fetching the offered modules and comparing them with the product's tools. Shorter than the command line's timeout. */
+    private static final Duration FOR_COPIES = Duration.ofSeconds(25);
+    /** Allows for fetching the offered modules and comparing them with the product's tools. Shorter than the command line's timeout. */
     private static final Duration FOR_MODULES = Duration.ofSeconds(25);
     /** Includes refreshing the package lists. The command line waits 50 seconds for a plan. */
     private static final Duration FOR_PACKAGES = Duration.ofSeconds(45);
@@ -47,9 +47,16 @@ private static final Duration FOR_COPIES = Duration.ofSeconds(25);
         this.term = term;
     }
 
-/** Lists the backups by node, and the copies in a repository unless that is empty. Omits agents that do not respond in time. */
-public CompletableFuture<SortedMap<String, BackupList>> backups(Collection<String> nodes, String repository) {
-return backups.ask(nodes, repository.isEmpty() ? FOR_BACKUPS : FOR_COPIES, id -> CoordinatorMessage.newBuilder().setListBackups(ListBackups.newBuilder().setRequestId(id).setRepository(repository)).build()); }
+    /** Lists the backups by node, and the copies in a repository unless that is empty. Omits agents that do not respond in time. */
+    public CompletableFuture<SortedMap<String, BackupList>> backups(Collection<String> nodes, String repository) {
+        return backups.ask(
+                nodes,
+                repository.isEmpty() ? FOR_BACKUPS : FOR_COPIES,
+                id -> CoordinatorMessage.newBuilder()
+                        .setListBackups(
+                                ListBackups.newBuilder().setRequestId(id).setRepository(repository))
+                        .build());
+    }
 
     /**
      * Lists the product's modules by node, omitting agents that do not respond in time.

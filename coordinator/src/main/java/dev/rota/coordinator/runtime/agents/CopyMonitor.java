@@ -1,26 +1,26 @@
 package dev.rota.coordinator.runtime.agents;
-import java.util.SortedMap;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.Text;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.data.CopyPolicy;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
-import java.util.Comparator;
-import dev.rota.coordinator.domain.data.CopyPolicy;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.wire.agent.v1.BackupCopy;
+import dev.rota.wire.agent.v1.BackupList;
 import java.time.Duration;
 import java.time.Instant;
-import dev.rota.coordinator.domain.inventory.Inventory;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import dev.rota.coordinator.runtime.loop.StateReader;
-import dev.rota.contract.Text;
-import dev.rota.coordinator.codec.domain.TimeCodec;
-import dev.rota.wire.agent.v1.BackupCopy;
-import dev.rota.wire.agent.v1.BackupList;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.time.temporal.ChronoUnit;
 
 /**
  * Asks the agents for the copies of their backups, and keeps the answers for the metrics. Each list also tells the agent which backups a
@@ -50,7 +50,8 @@ public final class CopyMonitor {
      */
     public record Status(Optional<Instant> newest, Optional<String> problem) {}
 
-    public CopyMonitor(StateReader state, ClusterConfig config, AgentRegistry agents, AgentQueries queries, Clock clock) {
+    public CopyMonitor(
+            StateReader state, ClusterConfig config, AgentRegistry agents, AgentQueries queries, Clock clock) {
         this.state = state;
         this.config = config;
         this.agents = agents;
@@ -64,7 +65,9 @@ public final class CopyMonitor {
         return queries.backups(nodes, repository).thenApply(lists -> {
             for (String node : nodes) {
                 Optional<BackupList> list = Optional.ofNullable(lists.get(node));
-                boolean listed = list.filter(found -> found.getRepositoryProblem().isEmpty()).isPresent();
+                boolean listed = list.filter(
+                                found -> found.getRepositoryProblem().isEmpty())
+                        .isPresent();
                 answers.put(node, new Answer(repository, list, clock.now().plus(listed ? EVERY : AFTER_FAILURE)));
             }
             return lists;
@@ -74,29 +77,48 @@ public final class CopyMonitor {
     /** Asks the nodes whose answers are outdated, as after a rollout or a new connection. */
     public void poll() {
         for (Inventory.Cluster cluster : config.inventory().clusters()) {
-            boolean backsUp = config.recipes().find(cluster.recipe()).filter(recipe -> recipe.phases().containsKey(Phase.BACKUP)).isPresent();
-config.copies(cluster.name()).filter(any -> backsUp).ifPresent(policy -> cluster.nodeNames().forEach(node -> poll(cluster.name(), node, policy)));
+            boolean backsUp = config.recipes()
+                    .find(cluster.recipe())
+                    .filter(recipe -> recipe.phases().containsKey(Phase.BACKUP))
+                    .isPresent();
+            config.copies(cluster.name())
+                    .filter(any -> backsUp)
+                    .ifPresent(policy -> cluster.nodeNames().forEach(node -> poll(cluster.name(), node, policy)));
         }
     }
 
     private void poll(String cluster, String node, CopyPolicy policy) {
         Answer last = answers.get(node);
-        boolean working = state.get().active(cluster).filter(rollout -> rollout.status().waitsSince().isEmpty()).isPresent();
+        boolean working = state.get()
+                .active(cluster)
+                .filter(rollout -> rollout.status().waitsSince().isEmpty())
+                .isPresent();
         if (working || !agents.node(node).connected()) {
             answers.computeIfPresent(node, (name, old) -> new Answer(old.repository(), old.list(), Instant.MIN));
-        } else if ((last == null || !last.repository().equals(policy.repository()) || last.due().isBefore(clock.now())) && pending.size() < MAX_PENDING && pending.add(node)) {
+        } else if ((last == null
+                        || !last.repository().equals(policy.repository())
+                        || last.due().isBefore(clock.now()))
+                && pending.size() < MAX_PENDING
+                && pending.add(node)) {
             var unused = list(cluster, List.of(node)).whenComplete((lists, failure) -> pending.remove(node));
         }
     }
 
     /** Empty if the cluster has no repository, or the node's agent has not answered. */
     public Optional<Status> status(String cluster, String node) {
-        return config.copies(cluster).flatMap(policy -> Optional.ofNullable(answers.get(node)).filter(answer -> answer.repository().equals(policy.repository()))
-            .flatMap(Answer::list).map(list -> status(node, policy, list)));
+        return config.copies(cluster)
+                .flatMap(policy -> Optional.ofNullable(answers.get(node))
+                        .filter(answer -> answer.repository().equals(policy.repository()))
+                        .flatMap(Answer::list)
+                        .map(list -> status(node, policy, list)));
     }
 
     private Status status(String node, CopyPolicy policy, BackupList list) {
-        Optional<Instant> newest = list.getCopiesList().stream().filter(copy -> !copy.getForeign()).map(BackupCopy::getBackup).map(backup -> TimeCodec.instant(backup.getAt())).max(Comparator.naturalOrder());
+        Optional<Instant> newest = list.getCopiesList().stream()
+                .filter(copy -> !copy.getForeign())
+                .map(BackupCopy::getBackup)
+                .map(backup -> TimeCodec.instant(backup.getAt()))
+                .max(Comparator.naturalOrder());
         String problem;
         if (agents.node(node).connected() && !agents.node(node).copiesBackups()) {
             problem = "the agent of " + node + " is too old to copy backups";
@@ -107,7 +129,8 @@ config.copies(cluster.name()).filter(any -> backsUp).ifPresent(policy -> cluster
         } else if (newest.isEmpty()) {
             problem = node + " has no copy of a backup in " + policy.repository();
         } else if (newest.get().plus(policy.maxAge()).isBefore(clock.now())) {
-            problem = "the newest copy of " + node + " is of " + newest.get().truncatedTo(ChronoUnit.SECONDS) + ", and older than max_age (" + Text.duration(policy.maxAge()) + ")";
+            problem = "the newest copy of " + node + " is of " + newest.get().truncatedTo(ChronoUnit.SECONDS)
+                    + ", and older than max_age (" + Text.duration(policy.maxAge()) + ")";
         } else {
             problem = "";
         }

@@ -35,7 +35,9 @@ public record LiveNode(
         List<String> staleModules,
         Optional<StepHistory> history,
         Optional<Instant> historyAt,
-        Optional<StepProgress> progress, String othersUnreachable, boolean copiesBackups)
+        Optional<StepProgress> progress,
+        String othersUnreachable,
+        boolean copiesBackups)
         implements WithLiveNode {
     public LiveNode {
         recipeRevisions = List.copyOf(recipeRevisions);
@@ -54,7 +56,12 @@ public record LiveNode(
                 List.of(),
                 Optional.empty(),
                 List.of(),
-                Optional.empty(), Optional.empty(), Optional.empty(), "", false); }
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                "",
+                false);
+    }
 
     public LiveNode connected(String version, String newRecipe, String digest, List<String> revisions, Instant now) {
         return new LiveNode(
@@ -68,11 +75,19 @@ public record LiveNode(
                 observation,
                 staleModules,
                 history,
-                Optional.of(now), Optional.empty(), "", copiesBackups); }
+                Optional.of(now),
+                Optional.empty(),
+                "",
+                copiesBackups);
+    }
 
-LiveNode copies(boolean able) { return withCopiesBackups(able); }
+    LiveNode copies(boolean able) {
+        return withCopiesBackups(able);
+    }
 
-LiveNode reaches(String failures) { return withOthersUnreachable(failures); }
+    LiveNode reaches(String failures) {
+        return withOthersUnreachable(failures);
+    }
 
     LiveNode reported(StepHistory steps) {
         return withHistory(Optional.of(steps));

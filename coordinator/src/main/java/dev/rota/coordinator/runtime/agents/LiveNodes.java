@@ -84,7 +84,8 @@ public final class LiveNodes {
                 node,
                 (k, old) -> (old == null ? LiveNode.unknown() : old)
                         .reported(hello.getHistory())
-                        .offers(hello.getCommandsList()).copies(hello.getCopiesBackups())
+                        .offers(hello.getCommandsList())
+                        .copies(hello.getCopiesBackups())
                         .connected(
                                 hello.getAgentVersion(),
                                 hello.getRecipe(),
@@ -100,7 +101,9 @@ public final class LiveNodes {
 
     /** Records whether the agent reaches other coordinators, and samples its clock. Older agents send no time. */
     public void heartbeat(String node, Heartbeat h) {
-if (!of(node).othersUnreachable().equals(h.getOtherCoordinatorsUnreachable())) { nodes.computeIfPresent(node, (k, old) -> old.reaches(h.getOtherCoordinatorsUnreachable())); }
+        if (!of(node).othersUnreachable().equals(h.getOtherCoordinatorsUnreachable())) {
+            nodes.computeIfPresent(node, (k, old) -> old.reaches(h.getOtherCoordinatorsUnreachable()));
+        }
         if (h.hasAt()) {
             clockOf(node).sample(TimeCodec.instant(h.getAt()), clock.now());
             clocks.agent(

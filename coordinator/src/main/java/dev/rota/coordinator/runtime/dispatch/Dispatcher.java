@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.contract.Activation;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Phase;
@@ -14,6 +13,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Neighbour;
@@ -491,9 +491,11 @@ public final class Dispatcher {
     }
 
     /** Sets where the copies of a cluster's backups go. The plan does not store that, so a retry can use a corrected repository. */
-public void copyTo(Function<String, Optional<CopyPolicy>> policies) { copies = policies; }
+    public void copyTo(Function<String, Optional<CopyPolicy>> policies) {
+        copies = policies;
+    }
 
-private RunStep command(RolloutState rollout, Effect.RunStep step) {
+    private RunStep command(RolloutState rollout, Effect.RunStep step) {
         Plan plan = rollout.plan();
         boolean system = plan.bySystem(step.key().phase(), step.undo());
         RunStep.Builder b = RunStep.newBuilder()

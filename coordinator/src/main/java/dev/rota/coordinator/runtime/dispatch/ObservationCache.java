@@ -23,8 +23,15 @@ final class ObservationCache {
     static final Duration LONGEST = Duration.ofSeconds(1);
 
     /** Phases that change nothing that a take-out gate observes. */
-    private static final Set<Phase> HARMLESS =
-            EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.ANNOUNCE, Phase.BACKUP, Phase.UNDRAIN, Phase.CLEANUP, Phase.PREPARE_COPY, Phase.COPY);
+    private static final Set<Phase> HARMLESS = EnumSet.of(
+            Phase.STAGE,
+            Phase.CHECK,
+            Phase.ANNOUNCE,
+            Phase.BACKUP,
+            Phase.UNDRAIN,
+            Phase.CLEANUP,
+            Phase.PREPARE_COPY,
+            Phase.COPY);
 
     private final Map<String, View> last = new HashMap<>();
 

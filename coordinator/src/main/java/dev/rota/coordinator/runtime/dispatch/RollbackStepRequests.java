@@ -1,16 +1,16 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.coordinator.domain.plan.Operation;
-import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.history.RolloutHistory;
-import dev.rota.coordinator.domain.data.CopyPolicy;
 import com.google.common.collect.Streams;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Values;
 import dev.rota.coordinator.domain.data.ClusterData;
+import dev.rota.coordinator.domain.data.CopyPolicy;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.PlannedMounts;
@@ -31,15 +31,22 @@ final class RollbackStepRequests {
 
     private RollbackStepRequests() {}
 
-    static void complete(RunStep.Builder order, CoordinatorState state, RolloutState rollout, Effect.RunStep step, Optional<CopyPolicy> copies) { Phase phase = step.key().phase();
-order.setPruneBackups(endsBackup(rollout.plan(), phase));
+    static void complete(
+            RunStep.Builder order,
+            CoordinatorState state,
+            RolloutState rollout,
+            Effect.RunStep step,
+            Optional<CopyPolicy> copies) {
+        Phase phase = step.key().phase();
+        order.setPruneBackups(endsBackup(rollout.plan(), phase));
         Supplier<ClusterData> data = () -> DataRecords.of(state, rollout.plan().cluster());
         Stream<String> undone = rollout.plan().hops().stream()
                 .flatMap(hop -> hop.rollbackOf().stream())
                 .map(RollbackSource::rollout)
                 .filter(id -> !id.isEmpty());
-        Stream<String> needed =
-                phase == Phase.CLEANUP || phase == Phase.COPY || order.getPruneBackups() ? DataRecords.neededAfter(state, rollout).stream() : Stream.empty();
+        Stream<String> needed = phase == Phase.CLEANUP || phase == Phase.COPY || order.getPruneBackups()
+                ? DataRecords.neededAfter(state, rollout).stream()
+                : Stream.empty();
         Stream<String> overtaken = state.rollouts().values().stream()
                 .filter(waiting -> waiting.overtakenBy(rollout.id()))
                 .map(RolloutState::id);
@@ -57,22 +64,28 @@ order.setPruneBackups(endsBackup(rollout.plan(), phase));
             addLaterBackups(order, rollout, node, data);
         } else if (phase == Phase.BACKUP && step.back()) {
             // It must not overwrite the backup that is about to be restored.
-            order.clearBackupHop().putValues(Values.HOP_RESTORE, "yes"); }
-if (phase.copies() || !order.getBackupSha256().isEmpty() || order.getLaterBackupsCount() > 0) {
-    copies.ifPresent(policy -> order.getCopyBuilder().setRepository(policy.repository()).setRequired(policy.required()).setKeep(policy.keep()));
-}
-if (phase == Phase.COPY && order.hasCopy()) {
-    // This also makes up for a failed copy of a backup that a rollback needs.
-    RolloutHistory.saved(state, rollout.plan().cluster(), node).stream()
-        .filter(saved -> saved.rollout().equals(rollout.id()) || order.getKeepBackupsList().contains(saved.rollout()))
-        .forEach(saved -> order.getCopyBuilder().putHops(saved.hop(), saved.sharedNode()));
-} }
+            order.clearBackupHop().putValues(Values.HOP_RESTORE, "yes");
+        }
+        if (phase.copies() || !order.getBackupSha256().isEmpty() || order.getLaterBackupsCount() > 0) {
+            copies.ifPresent(policy -> order.getCopyBuilder()
+                    .setRepository(policy.repository())
+                    .setRequired(policy.required())
+                    .setKeep(policy.keep()));
+        }
+        if (phase == Phase.COPY && order.hasCopy()) {
+            // This also makes up for a failed copy of a backup that a rollback needs.
+            RolloutHistory.saved(state, rollout.plan().cluster(), node).stream()
+                    .filter(saved -> saved.rollout().equals(rollout.id())
+                            || order.getKeepBackupsList().contains(saved.rollout()))
+                    .forEach(saved -> order.getCopyBuilder().putHops(saved.hop(), saved.sharedNode()));
+        }
+    }
 
-/** A backup runs no cleanup phase, which could remove the previous release, so its last step removes the old backups. */
-private static boolean endsBackup(Plan plan, Phase phase) {
-    boolean undrains = plan.batches().stream().anyMatch(batch -> batch.has(Phase.UNDRAIN));
-    return plan.operation() instanceof Operation.Backup && phase == (undrains ? Phase.UNDRAIN : Phase.BACKUP);
-}
+    /** A backup runs no cleanup phase, which could remove the previous release, so its last step removes the old backups. */
+    private static boolean endsBackup(Plan plan, Phase phase) {
+        boolean undrains = plan.batches().stream().anyMatch(batch -> batch.has(Phase.UNDRAIN));
+        return plan.operation() instanceof Operation.Backup && phase == (undrains ? Phase.UNDRAIN : Phase.BACKUP);
+    }
 
     private static void addLaterBackups(
             RunStep.Builder order, RolloutState rollout, String node, Supplier<ClusterData> data) {

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.runtime.doctor;
 
-import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.runtime.inventory.ConfigurationChanges;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
@@ -35,13 +35,29 @@ public final class ConfigurationDoctor {
         }
         members.reloadProblems().forEach((name, problem) -> all.add(finding(name, problem)));
         for (Journal.Member other : members.all()) {
-    // Clusters that differ in their nodes have their own finding.
-    List<String> keys = members.differingSettings(other.name()).stream().filter(key -> !key.equals("clusters") || members.clustersAgree(other.name()).orElse(true)).toList();
-    if (!keys.isEmpty()) {
-        all.add(new Doctor.Finding("", "", "", DiagnosticCode.CONFIGURATION.name(), "the configuration of coordinator " + other.name() + " differs from that of the leader, " + members.own() + ", in: " + String.join(", ", keys), Optional.empty(), "", false, "make these settings the same on both, and reload the changed coordinator; otherwise they change with each failover"));
+            // Clusters that differ in their nodes have their own finding.
+            List<String> keys = members.differingSettings(other.name()).stream()
+                    .filter(key -> !key.equals("clusters")
+                            || members.clustersAgree(other.name()).orElse(true))
+                    .toList();
+            if (!keys.isEmpty()) {
+                all.add(
+                        new Doctor.Finding(
+                                "",
+                                "",
+                                "",
+                                DiagnosticCode.CONFIGURATION.name(),
+                                "the configuration of coordinator " + other.name()
+                                        + " differs from that of the leader, " + members.own() + ", in: "
+                                        + String.join(", ", keys),
+                                Optional.empty(),
+                                "",
+                                false,
+                                "make these settings the same on both, and reload the changed coordinator; otherwise they change with each failover"));
+            }
+        }
+        return all;
     }
-}
-return all; }
 
     private static Doctor.Finding finding(String coordinator, String problem) {
         return new Doctor.Finding(

@@ -1,12 +1,13 @@
 package dev.rota.coordinator.runtime.doctor;
 
-import dev.rota.coordinator.runtime.agents.AgentRegistry;
-import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.port.Journal;
+import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import java.util.List;
 import java.util.Optional;
+
 /** Reports what would keep the coordinators from surviving the loss of their leader. */
 public final class FailoverDoctor {
     private final CoordinatorMembers members;
@@ -19,21 +20,37 @@ public final class FailoverDoctor {
 
     /** One finding for the agents of a cluster that reach only the leader. While no other voter is connected, that is the problem instead. */
     public Optional<Doctor.Finding> agents(Inventory.Cluster cluster) {
-        List<String> stranded = cluster.nodeNames().stream().filter(node -> agents.node(node).connected() && !agents.node(node).othersUnreachable().isEmpty()).toList();
-        if (stranded.isEmpty() || members.voters().stream().filter(Journal.Member::connected).count() < 2) { return Optional.empty(); }
+        List<String> stranded = cluster.nodeNames().stream()
+                .filter(node -> agents.node(node).connected()
+                        && !agents.node(node).othersUnreachable().isEmpty())
+                .toList();
+        if (stranded.isEmpty()
+                || members.voters().stream().filter(Journal.Member::connected).count() < 2) {
+            return Optional.empty();
+        }
         String first = stranded.get(0);
-        String subject = stranded.size() == 1 ? "the agent of " + first + " reaches" : "the agents of " + String.join(", ", stranded) + " reach";
-        return Optional.of(finding(cluster.name(), subject + " no coordinator but " + members.own() + ", and would be cut off by its loss; " + first + " has tried " + agents.node(first).othersUnreachable(),
-                "open the way to another coordinator, or add an address that leads to one to 'coordinators' in the agent's file"));
+        String subject = stranded.size() == 1
+                ? "the agent of " + first + " reaches"
+                : "the agents of " + String.join(", ", stranded) + " reach";
+        return Optional.of(
+                finding(
+                        cluster.name(),
+                        subject + " no coordinator but " + members.own() + ", and would be cut off by its loss; "
+                                + first + " has tried " + agents.node(first).othersUnreachable(),
+                        "open the way to another coordinator, or add an address that leads to one to 'coordinators' in the agent's file"));
     }
 
     public Optional<Doctor.Finding> voters() {
         return members.voters().size() == 2
-            ? Optional.of(finding("", "two coordinators tolerate no failure: the loss of either stops both", "add a third with 'rota tokens create --coordinator NAME', or remove one"))
-            : Optional.empty();
+                ? Optional.of(finding(
+                        "",
+                        "two coordinators tolerate no failure: the loss of either stops both",
+                        "add a third with 'rota tokens create --coordinator NAME', or remove one"))
+                : Optional.empty();
     }
 
     private static Doctor.Finding finding(String cluster, String sentence, String advice) {
-        return new Doctor.Finding("", cluster, "", DiagnosticCode.COORDINATOR.name(), sentence, Optional.empty(), "", false, advice);
+        return new Doctor.Finding(
+                "", cluster, "", DiagnosticCode.COORDINATOR.name(), sentence, Optional.empty(), "", false, advice);
     }
 }

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.inventory;
 
-import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
@@ -17,6 +16,7 @@ import dev.rota.coordinator.domain.inventory.InventoryChanges;
 import dev.rota.coordinator.domain.inventory.InventoryChanges.Replacement;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Drift;
@@ -497,7 +497,9 @@ public final class NodeChanges {
     private Optional<String> neededBackup(Cluster cluster, String node) {
         ClusterData data = DataRecords.of(state.get(), cluster.name());
         return data.backups().stream()
-                .filter(b -> b.node().equals(node) && data.needs(b.rollout()) && !RolloutHistory.copied(state.get(), b.hop(), b.file()))
+                .filter(b -> b.node().equals(node)
+                        && data.needs(b.rollout())
+                        && !RolloutHistory.copied(state.get(), b.hop(), b.file()))
                 .findFirst()
                 .map(b -> "backup " + b.hop() + " is on the machine of " + node + "; without it, rolling back "
                         + b.rollout() + " may be impossible");

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.runtime.loop;
 
-import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
@@ -34,17 +34,27 @@ public final class ClusterConfig {
      *
      * @param inventory as the file has it, including the clusters without nodes
      */
-    public record Settings(Inventory inventory, Recipes recipes, ExternalMonitoring outside, ReleaseSettings releases, CopyPolicy.Table copies) {
-public Settings(Inventory inventory, Recipes recipes, ExternalMonitoring outside, ReleaseSettings releases) { this(inventory, recipes, outside, releases, CopyPolicy.Table.EMPTY); }
+    public record Settings(
+            Inventory inventory,
+            Recipes recipes,
+            ExternalMonitoring outside,
+            ReleaseSettings releases,
+            CopyPolicy.Table copies) {
+        public Settings(Inventory inventory, Recipes recipes, ExternalMonitoring outside, ReleaseSettings releases) {
+            this(inventory, recipes, outside, releases, CopyPolicy.Table.EMPTY);
+        }
 
         public Settings(Inventory inventory, Recipes recipes, ExternalMonitoring outside) {
             this(inventory, recipes, outside, ReleaseSettings.NONE);
         }
 
         public Settings with(ReleaseSettings other) {
-            return new Settings(inventory, recipes, outside, other, copies); }
+            return new Settings(inventory, recipes, outside, other, copies);
+        }
 
-public Settings with(CopyPolicy.Table other) { return new Settings(inventory, recipes, outside, releases, other); }
+        public Settings with(CopyPolicy.Table other) {
+            return new Settings(inventory, recipes, outside, releases, other);
+        }
     }
 
     private record Merged(Inventory configured, InventoryChanges changes, Inventory effective) {}
@@ -88,9 +98,11 @@ public Settings with(CopyPolicy.Table other) { return new Settings(inventory, re
     }
 
     /** Where a cluster's backups are copied to, if anywhere. */
-public Optional<CopyPolicy> copies(String cluster) { return settings.copies().of(cluster); }
+    public Optional<CopyPolicy> copies(String cluster) {
+        return settings.copies().of(cluster);
+    }
 
-public Recipes recipes() {
+    public Recipes recipes() {
         return settings.recipes();
     }
 

@@ -1,23 +1,23 @@
 package dev.rota.coordinator.runtime.loop;
 
-import java.util.Objects;
-import java.util.stream.Stream;
-import dev.rota.coordinator.port.ArtifactPeers;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.port.ArtifactPeers;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.Leadership;
 import dev.rota.coordinator.port.NotLeaderException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The local view of the coordinators and their leader. Thread-safe. */
 public final class CoordinatorMembers implements Leadership {
@@ -30,9 +30,9 @@ public final class CoordinatorMembers implements Leadership {
     private final Map<String, String> reloadProblems = new ConcurrentHashMap<>();
 
     private final Map<String, String> consoles = new ConcurrentHashMap<>();
-private volatile CoordinatorAddresses addresses;
-private volatile List<String> announced = List.of();
-private volatile Map<String, String> ownSettings = Map.of();
+    private volatile CoordinatorAddresses addresses;
+    private volatile List<String> announced = List.of();
+    private volatile Map<String, String> ownSettings = Map.of();
 
     public CoordinatorMembers(
             Journal journal,
@@ -62,48 +62,76 @@ private volatile Map<String, String> ownSettings = Map.of();
     }
 
     @Override
-public String own() {
+    public String own() {
         return addresses.own();
     }
 
     @Override
-public List<String> addresses() { return announced; }
+    public List<String> addresses() {
+        return announced;
+    }
 
-/** Replaces the locally known addresses, and updates {@link #addresses}. */
-public void refresh(SortedMap<String, String> known) {
-    addresses = new CoordinatorAddresses(own(), known);
-    List<String> current = all().stream().map(member -> address(member.name())).filter(address -> !address.isEmpty()).toList();
-    announced = current.size() > 1 ? current : List.of();
-}
+    /** Replaces the locally known addresses, and updates {@link #addresses}. */
+    public void refresh(SortedMap<String, String> known) {
+        addresses = new CoordinatorAddresses(own(), known);
+        List<String> current = all().stream()
+                .map(member -> address(member.name()))
+                .filter(address -> !address.isEmpty())
+                .toList();
+        announced = current.size() > 1 ? current : List.of();
+    }
 
-/** Whether the journal has an address for this name. */
-public boolean isDeclared(String name) { return state.get().coordinators().containsKey(name); }
+    /** Whether the journal has an address for this name. */
+    public boolean isDeclared(String name) {
+        return state.get().coordinators().containsKey(name);
+    }
 
-/** The coordinator of this name, if it is a voter or a connected learner. */
-public Optional<Journal.Member> find(String name) { return all().stream().filter(member -> member.name().equals(name)).findFirst(); }
+    /** The coordinator of this name, if it is a voter or a connected learner. */
+    public Optional<Journal.Member> find(String name) {
+        return all().stream().filter(member -> member.name().equals(name)).findFirst();
+    }
 
-/** The members that vote. */
-public List<Journal.Member> voters() { return all().stream().filter(member -> member.role() != Journal.Role.LEARNER).toList(); }
+    /** The members that vote. */
+    public List<Journal.Member> voters() {
+        return all().stream()
+                .filter(member -> member.role() != Journal.Role.LEARNER)
+                .toList();
+    }
 
-/** Records what another coordinator says of itself. */
-public void described(String name, ArtifactPeers.Description description) { descriptions.put(name, description); }
+    /** Records what another coordinator says of itself. */
+    public void described(String name, ArtifactPeers.Description description) {
+        descriptions.put(name, description);
+    }
 
-/** What another coordinator has said of itself since it was last unreachable. */
-public Optional<ArtifactPeers.Description> description(String name) { return Optional.ofNullable(descriptions.get(name)); }
+    /** What another coordinator has said of itself since it was last unreachable. */
+    public Optional<ArtifactPeers.Description> description(String name) {
+        return Optional.ofNullable(descriptions.get(name));
+    }
 
-/** Records the digests of this coordinator's shared settings, by key. */
-public void settings(Map<String, String> digests) { ownSettings = Map.copyOf(digests); }
+    /** Records the digests of this coordinator's shared settings, by key. */
+    public void settings(Map<String, String> digests) {
+        ownSettings = Map.copyOf(digests);
+    }
 
-public Map<String, String> settings() { return ownSettings; }
+    public Map<String, String> settings() {
+        return ownSettings;
+    }
 
-/** The keys whose settings on another coordinator differ from this one's. An older release reports none. */
-public List<String> differingSettings(String name) {
-    Map<String, String> own = ownSettings;
-    Map<String, String> theirs = description(name).filter(d -> !d.peer().isEmpty()).map(ArtifactPeers.Description::sharedSettings).orElse(own);
-    return Stream.concat(own.keySet().stream(), theirs.keySet().stream()).distinct().filter(key -> !Objects.equals(own.get(key), theirs.get(key))).sorted().toList();
-}
+    /** The keys whose settings on another coordinator differ from this one's. An older release reports none. */
+    public List<String> differingSettings(String name) {
+        Map<String, String> own = ownSettings;
+        Map<String, String> theirs = description(name)
+                .filter(d -> !d.peer().isEmpty())
+                .map(ArtifactPeers.Description::sharedSettings)
+                .orElse(own);
+        return Stream.concat(own.keySet().stream(), theirs.keySet().stream())
+                .distinct()
+                .filter(key -> !Objects.equals(own.get(key), theirs.get(key)))
+                .sorted()
+                .toList();
+    }
 
-/** Whether the configuration knows no other coordinator. */
+    /** Whether the configuration knows no other coordinator. */
     public boolean alone() {
         return addresses.configured().size() <= 1;
     }
@@ -196,7 +224,7 @@ public List<String> differingSettings(String name) {
     /** Forgets the level of an unreachable coordinator, which may return as another version. */
     public void unreachable(String name) {
         supportedLevels.remove(name);
-descriptions.remove(name);
+        descriptions.remove(name);
     }
 
     /** The highest level that every member, learners included, supports; 0 while one is not connected. */

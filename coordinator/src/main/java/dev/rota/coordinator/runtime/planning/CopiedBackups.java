@@ -1,20 +1,20 @@
 package dev.rota.coordinator.runtime.planning;
 
-import java.util.ArrayList;
-import dev.rota.coordinator.runtime.loop.ClusterConfig;
-import java.util.Comparator;
-import dev.rota.coordinator.runtime.agents.CopyMonitor;
-import java.util.List;
-import java.util.Optional;
-import dev.rota.coordinator.domain.plan.RollbackSource;
-import dev.rota.coordinator.plan.rollback.SavedBackup;
-import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.plan.rollback.RestorePlanner.Restoring;
+import dev.rota.coordinator.plan.rollback.SavedBackup;
+import dev.rota.coordinator.runtime.agents.CopyMonitor;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.internal.restic.Snapshot;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupCopy;
 import dev.rota.wire.agent.v1.BackupList;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -32,8 +32,10 @@ public final class CopiedBackups {
 
     /** An empty list at once if the cluster has no repository. */
     CompletableFuture<BackupList> list(String cluster, String node) {
-        return config.copies(cluster).isEmpty() ? CompletableFuture.completedFuture(BackupList.getDefaultInstance())
-            : copies.list(cluster, List.of(node)).thenApply(lists -> lists.getOrDefault(node, BackupList.getDefaultInstance()));
+        return config.copies(cluster).isEmpty()
+                ? CompletableFuture.completedFuture(BackupList.getDefaultInstance())
+                : copies.list(cluster, List.of(node))
+                        .thenApply(lists -> lists.getOrDefault(node, BackupList.getDefaultInstance()));
     }
 
     /** The journal's backups and the copies. The wanted backup may also be named by its snapshot, and a foreign one only by that. */
@@ -45,16 +47,33 @@ public final class CopiedBackups {
             Backup backup = copy.getBackup();
             // The name of its own hop could be used again by a coordinator that was restored.
             String rollout = "copy-" + Snapshot.shortId(copy.getSnapshot());
-            boolean bySnapshot = Snapshot.isNamedBy(copy.getSnapshot(), known.backup()) || known.backup().equals(rollout + ".1");
+            boolean bySnapshot = Snapshot.isNamedBy(copy.getSnapshot(), known.backup())
+                    || known.backup().equals(rollout + ".1");
             Optional<Version> version = Version.tryParse(backup.getVersion());
-            if (version.isEmpty() || (copy.getForeign() && !bySnapshot)) { continue; }
-            Optional<SavedBackup> same = all.stream().filter(saved -> saved.backup().sha256().equals(backup.getSha256())).findFirst();
-            SavedBackup saved = same.orElseGet(() -> new SavedBackup(rollout, rollout + ".1", version.get(),
-                new RollbackSource.Backup(backup.getSha256(), TimeCodec.instant(backup.getAt()), backup.getSizeBytes()), copy.getHolder()));
-            if (same.isEmpty()) { all.add(saved); }
-            if (bySnapshot || (!inJournal && backup.getHop().equals(wanted))) { wanted = saved.hop(); }
+            if (version.isEmpty() || (copy.getForeign() && !bySnapshot)) {
+                continue;
+            }
+            Optional<SavedBackup> same = all.stream()
+                    .filter(saved -> saved.backup().sha256().equals(backup.getSha256()))
+                    .findFirst();
+            SavedBackup saved = same.orElseGet(() -> new SavedBackup(
+                    rollout,
+                    rollout + ".1",
+                    version.get(),
+                    new RollbackSource.Backup(
+                            backup.getSha256(), TimeCodec.instant(backup.getAt()), backup.getSizeBytes()),
+                    copy.getHolder()));
+            if (same.isEmpty()) {
+                all.add(saved);
+            }
+            if (bySnapshot || (!inJournal && backup.getHop().equals(wanted))) {
+                wanted = saved.hop();
+            }
         }
-        if (all.size() > known.saved().size()) { all.sort(Comparator.comparing((SavedBackup saved) -> saved.backup().at()).reversed()); }
+        if (all.size() > known.saved().size()) {
+            all.sort(Comparator.comparing((SavedBackup saved) -> saved.backup().at())
+                    .reversed());
+        }
         return new Restoring(known.node(), wanted, all, known.left());
     }
 }

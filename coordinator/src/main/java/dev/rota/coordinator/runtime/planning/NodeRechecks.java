@@ -49,8 +49,15 @@ import java.util.stream.Stream;
  */
 public final class NodeRechecks implements StepAdmission {
     /** These phases need no check: they change nothing, or the health gate checks the node's release anyway. */
-    private static final Set<Phase> UNCHECKED =
-            EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.ANNOUNCE, Phase.VERIFY, Phase.UNDRAIN, Phase.AFTER_TURN, Phase.PREPARE_COPY, Phase.COPY);
+    private static final Set<Phase> UNCHECKED = EnumSet.of(
+            Phase.STAGE,
+            Phase.CHECK,
+            Phase.ANNOUNCE,
+            Phase.VERIFY,
+            Phase.UNDRAIN,
+            Phase.AFTER_TURN,
+            Phase.PREPARE_COPY,
+            Phase.COPY);
 
     private static final Set<GatePurpose> GATES =
             EnumSet.of(GatePurpose.TAKE_OUT, GatePurpose.SMOKE, GatePurpose.FINALIZE);

@@ -1,16 +1,14 @@
 package dev.rota.coordinator.runtime.planning;
 
-import java.util.stream.Collectors;
-import dev.rota.coordinator.plan.layout.CopyLayout;
-import dev.rota.coordinator.domain.data.CopyPolicy;
-import dev.rota.coordinator.domain.NameLists;
-import dev.rota.contract.RefusalCode;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release;
+import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Survey;
@@ -36,6 +34,7 @@ import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataRules;
+import dev.rota.coordinator.plan.layout.CopyLayout;
 import dev.rota.coordinator.plan.layout.TurnCommandLayout;
 import dev.rota.coordinator.plan.maintenance.ConfigurationWarnings;
 import dev.rota.coordinator.plan.maintenance.HotFixWarnings;
@@ -65,6 +64,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 
 /** Creates plans: observes the cluster, runs the planner off the event loop and stores the result. Thread-safe. */
 public final class PlanCreation {
@@ -241,8 +241,10 @@ public final class PlanCreation {
         if (kind.kind() == OperationKind.RECONFIGURE) {
             requireLevel(FeatureLevel.RECONFIGURATION, "a reconfiguration");
         }
-        if (kind.kind() == OperationKind.BACKUP) { requireLevel(FeatureLevel.BACKUPS, "a backup"); }
-if (request.operation() instanceof OperationRequest.Rejoin) {
+        if (kind.kind() == OperationKind.BACKUP) {
+            requireLevel(FeatureLevel.BACKUPS, "a backup");
+        }
+        if (request.operation() instanceof OperationRequest.Rejoin) {
             requireLevel(FeatureLevel.REJOIN, "nodes that rejoin");
         }
         ClusterChecks checks = config.checks(cluster.name());
@@ -290,7 +292,9 @@ if (request.operation() instanceof OperationRequest.Rejoin) {
             preconditions.hasCommands(laidOut);
         }
         Plan made = withUntested(
-                HotFixWarnings.added(ConfigurationWarnings.added(withCopies(laidOut), seen.nodes()), seen.nodes()), recipe, seen);
+                HotFixWarnings.added(ConfigurationWarnings.added(withCopies(laidOut), seen.nodes()), seen.nodes()),
+                recipe,
+                seen);
         PlanPreconditions.notReplaced(s, made);
         Plan tested = SmokeBaseline.planned(
                 made, seen.nodes(), made.rollbackOf().flatMap(s::rollout), featureLevel.getAsInt());
@@ -307,20 +311,27 @@ if (request.operation() instanceof OperationRequest.Rejoin) {
     }
 
     private Plan withCopies(Plan plan) throws Refusal {
-    Optional<CopyPolicy> policy = config.copies(plan.cluster());
-    List<String> nodes = CopyLayout.candidates(plan);
-    if (policy.isEmpty() || nodes.isEmpty()) { return plan; }
-    requireLevel(FeatureLevel.BACKUPS, "copies of its backups");
-    Map<Boolean, List<String>> able = nodes.stream().collect(Collectors.partitioningBy(preconditions::copiesBackups));
-    List<String> unable = able.getOrDefault(false, List.of());
-    String obstacle = "the agent of " + NameLists.text(unable) + " is too old to copy backups";
-    if (!unable.isEmpty() && policy.get().required()) {
-        throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.COPY_UNSUPPORTED, "cluster " + plan.cluster() + " requires copies, but " + obstacle + "; upgrade it first");
+        Optional<CopyPolicy> policy = config.copies(plan.cluster());
+        List<String> nodes = CopyLayout.candidates(plan);
+        if (policy.isEmpty() || nodes.isEmpty()) {
+            return plan;
+        }
+        requireLevel(FeatureLevel.BACKUPS, "copies of its backups");
+        Map<Boolean, List<String>> able =
+                nodes.stream().collect(Collectors.partitioningBy(preconditions::copiesBackups));
+        List<String> unable = able.getOrDefault(false, List.of());
+        String obstacle = "the agent of " + NameLists.text(unable) + " is too old to copy backups";
+        if (!unable.isEmpty() && policy.get().required()) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.COPY_UNSUPPORTED,
+                    "cluster " + plan.cluster() + " requires copies, but " + obstacle + "; upgrade it first");
+        }
+        return CopyLayout.added(plan, able.getOrDefault(true, List.of()))
+                .withWarnings(unable.isEmpty() ? List.of() : List.of(obstacle));
     }
-    return CopyLayout.added(plan, able.getOrDefault(true, List.of())).withWarnings(unable.isEmpty() ? List.of() : List.of(obstacle));
-}
 
-/** An older coordinator would drop the field, so below its level the sentence is a warning. */
+    /** An older coordinator would drop the field, so below its level the sentence is a warning. */
     private Plan withUntested(Plan plan, Recipe recipe, ClusterObserver.Report seen) {
         // A failure on a node that rejoins is not tolerated, so its logins are tested.
         List<NodeObservation> nodes = seen.nodes().values().stream()

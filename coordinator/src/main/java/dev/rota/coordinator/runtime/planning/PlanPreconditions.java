@@ -163,9 +163,11 @@ public final class PlanPreconditions {
         }
     }
 
-    boolean copiesBackups(String node) { return agents.node(node).copiesBackups(); }
+    boolean copiesBackups(String node) {
+        return agents.node(node).copiesBackups();
+    }
 
-/** The time limit of a command on a node; zero if the node lacks it, which {@link #hasCommands} refuses. */
+    /** The time limit of a command on a node; zero if the node lacks it, which {@link #hasCommands} refuses. */
     Duration timeLimit(String node, String command) {
         return Duration.ofMillis(agents.node(node)
                 .command(command)

@@ -1,7 +1,4 @@
 package dev.rota.coordinator.runtime.planning;
-import dev.rota.wire.agent.v1.BackupList;
-
-import dev.rota.coordinator.runtime.loop.Futures;import dev.rota.coordinator.plan.maintenance.BackupPlanner;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
@@ -30,6 +27,7 @@ import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.Planner;
+import dev.rota.coordinator.plan.maintenance.BackupPlanner;
 import dev.rota.coordinator.plan.maintenance.PatchPlanner;
 import dev.rota.coordinator.plan.maintenance.ReconfigurationPlanner;
 import dev.rota.coordinator.plan.maintenance.ReloadPlanner;
@@ -46,9 +44,11 @@ import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentQueries;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.runtime.loop.RolloutLookup;
+import dev.rota.wire.agent.v1.BackupList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -65,16 +65,19 @@ public final class PlannerFactory {
 
     private final AgentQueries agentQueries;
     private final CopiedBackups copies;
-private final NeighbourSurveys neighbours;
+    private final NeighbourSurveys neighbours;
     private final Recipe system;
     private final Function<String, Optional<StoredArtifact>> artifacts;
 
     /** {@code system} is the operating system's recipe; {@code artifacts} finds stored files by digest. */
-    public PlannerFactory(AgentQueries agentQueries, CopiedBackups copies, Recipe system,
+    public PlannerFactory(
+            AgentQueries agentQueries,
+            CopiedBackups copies,
+            Recipe system,
             Function<String, Optional<StoredArtifact>> artifacts,
             NeighbourSurveys neighbours) {
         this.copies = copies;
-this.neighbours = neighbours;
+        this.neighbours = neighbours;
         this.agentQueries = agentQueries;
         this.system = system;
         this.artifacts = artifacts;
@@ -102,7 +105,8 @@ this.neighbours = neighbours;
         public boolean readsNotes() {
             return switch (kind) {
                 case UPGRADE -> true;
-                case ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE, SELF_UPGRADE -> false;
+                case ROLLBACK, RESTORE, RESTART, BACKUP, RECONFIGURE, RELOAD, PATCH, REPAIR, FINALIZE, SELF_UPGRADE ->
+                    false;
             };
         }
     }
@@ -248,19 +252,33 @@ this.neighbours = neighbours;
         }
 
         @Override
-public CompletableFuture<Prepared> restore(OperationRequest.Restore restore) throws Refusal {
-CompletableFuture<BackupList> listing = copies.list(cluster.name(), restore.node());
-return listing.isDone() ? CompletableFuture.completedFuture(restore(restore, listing.join())) : listing.thenApply(listed -> Futures.unchecked(() -> restore(restore, listed))); }
+        public CompletableFuture<Prepared> restore(OperationRequest.Restore restore) throws Refusal {
+            CompletableFuture<BackupList> listing = copies.list(cluster.name(), restore.node());
+            return listing.isDone()
+                    ? CompletableFuture.completedFuture(restore(restore, listing.join()))
+                    : listing.thenApply(listed -> Futures.unchecked(() -> restore(restore, listed)));
+        }
 
-private Prepared restore(OperationRequest.Restore restore, BackupList listed) throws Refusal {
-Restoring known = CopiedBackups.merged(backups(state, restore), listed);
-boolean found = known.saved().stream().anyMatch(s -> known.backup().isEmpty() || s.hop().equals(known.backup()));
-String unlisted = listed.getRepositoryProblem().isEmpty() ? "" : "the copies of " + restore.node() + " are unknown: " + listed.getRepositoryProblem();
-if (!found) { throw new Refusal(Kind.REFUSED, RefusalCode.NO_BACKUP, unlisted.isEmpty() ? RestorePlanner.none(known) : unlisted); }
-return new Prepared(restore.kind(), now -> {
-    Restoring backups = CopiedBackups.merged(backups(now, restore), listed);
-    return (in, request) -> noting(Optional.of(unlisted).filter(text -> !text.isEmpty()), RestorePlanner.plan(in, request, backups, restore.loss()));
-}); }
+        private Prepared restore(OperationRequest.Restore restore, BackupList listed) throws Refusal {
+            Restoring known = CopiedBackups.merged(backups(state, restore), listed);
+            boolean found = known.saved().stream()
+                    .anyMatch(s -> known.backup().isEmpty() || s.hop().equals(known.backup()));
+            String unlisted = listed.getRepositoryProblem().isEmpty()
+                    ? ""
+                    : "the copies of " + restore.node() + " are unknown: " + listed.getRepositoryProblem();
+            if (!found) {
+                throw new Refusal(
+                        Kind.REFUSED,
+                        RefusalCode.NO_BACKUP,
+                        unlisted.isEmpty() ? RestorePlanner.none(known) : unlisted);
+            }
+            return new Prepared(restore.kind(), now -> {
+                Restoring backups = CopiedBackups.merged(backups(now, restore), listed);
+                return (in, request) -> noting(
+                        Optional.of(unlisted).filter(text -> !text.isEmpty()),
+                        RestorePlanner.plan(in, request, backups, restore.loss()));
+            });
+        }
 
         @Override
         public CompletableFuture<Prepared> rejoin(OperationRequest.Rejoin rejoin) {
@@ -294,10 +312,12 @@ return new Prepared(restore.kind(), now -> {
         }
 
         @Override
-public CompletableFuture<Prepared> backup(OperationRequest.Backup backup) { return ready(backup, now -> BackupPlanner::plan); }
+        public CompletableFuture<Prepared> backup(OperationRequest.Backup backup) {
+            return ready(backup, now -> BackupPlanner::plan);
+        }
 
-@Override
-public CompletableFuture<Prepared> reconfigure(OperationRequest.Reconfigure choice) {
+        @Override
+        public CompletableFuture<Prepared> reconfigure(OperationRequest.Reconfigure choice) {
             return ready(choice, now -> (in, request) -> ReconfigurationPlanner.plan(in, request, choice));
         }
 

@@ -4,7 +4,6 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.Journal.Member;
-import dev.rota.coordinator.port.Journal.Role;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.NotLeaderException;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
@@ -49,7 +48,10 @@ public final class MemberChanges {
                 throw new Refusal(
                         member.isEmpty() ? Kind.NOT_FOUND : Kind.REFUSED,
                         RefusalCode.NOT_CONNECTED,
-                        "coordinator '" + name + "' is not connected; join it with 'rota tokens create --coordinator " + name + "', or list all coordinators in every configuration and restart them; connected: " + names(connected()));
+                        "coordinator '" + name + "' is not connected; join it with 'rota tokens create --coordinator "
+                                + name
+                                + "', or list all coordinators in every configuration and restart them; connected: "
+                                + names(connected()));
             }
             return () -> bounded(journal.addMember(name));
         });
@@ -60,7 +62,8 @@ public final class MemberChanges {
         return proposer.prepare(
                 () -> Optional.ofNullable(state.get().requests().get(requestId)).map(subject -> true), () -> {
                     // A coordinator that has used its token and never started has only an address.
-if (members.find(name).isEmpty() && !members.isDeclared(name)) { throw new Refusal(
+                    if (members.find(name).isEmpty() && !members.isDeclared(name)) {
+                        throw new Refusal(
                                 Kind.NOT_FOUND,
                                 RefusalCode.NO_COORDINATOR,
                                 "there is no coordinator '" + name + "'; known coordinators: "
@@ -145,13 +148,9 @@ if (members.find(name).isEmpty() && !members.isDeclared(name)) { throw new Refus
                         + " s and may still take effect; check with 'rota coordinators list'");
     }
 
-
-
     private List<Member> connected() {
         return journal.members().stream().filter(Member::connected).toList();
     }
-
-
 
     private static String names(List<Member> members) {
         return members.stream().map(Member::name).collect(Collectors.joining(", "));

@@ -41,7 +41,8 @@ public final class PeerMonitor {
                         .anyMatch(m -> m.connected()
                                 && (members.supportedLevel(m.name()).orElse(0) < members.featureLevel()
                                         || !members.clustersAgree(m.name()).orElse(true)
-                                        || !members.differingSettings(m.name()).isEmpty() || members.reloadProblems().containsKey(m.name())))) {
+                                        || !members.differingSettings(m.name()).isEmpty()
+                                        || members.reloadProblems().containsKey(m.name())))) {
             poll();
         }
     }
@@ -62,7 +63,7 @@ public final class PeerMonitor {
                         members.reloadProblem(other.name(), described.reloadProblem());
                         members.console(other.name(), described.consoleUrl());
                         members.described(other.name(), described);
-members.supports(other.name(), described.featureLevel());
+                        members.supports(other.name(), described.featureLevel());
                         tell(other.name());
                     } else {
                         members.unreachable(other.name());

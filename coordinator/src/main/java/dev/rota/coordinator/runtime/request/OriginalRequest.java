@@ -130,7 +130,9 @@ public final class OriginalRequest {
         } else if (plan.operation() instanceof Reconfiguration r) {
             return q.setReconfigure(
                     ConfigurationChoice.newBuilder().setRestart(r.restart()).setLastGood(r.lastGood()));
-        } else if (plan.operation() instanceof Operation.Backup) { return q.setBackup(true).clearMode().clearFailure(); } else if (plan.operation() instanceof Operation.Restart) {
+        } else if (plan.operation() instanceof Operation.Backup) {
+            return q.setBackup(true).clearMode().clearFailure();
+        } else if (plan.operation() instanceof Operation.Restart) {
             return q.setRestart(true);
         }
         return q.setTo(plan.to().text())

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.service.access;
 
-import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.port.Journal;
+import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
+import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.quorum.MemberChanges;
 import dev.rota.coordinator.security.Names;
-import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.service.request.Requests;
 import dev.rota.wire.enrollment.v1.CoordinatorSetup;
 import dev.rota.wire.enrollment.v1.JoiningCoordinator;
@@ -36,24 +36,35 @@ public final class CoordinatorAdmission {
     void requireVacant(String name) throws Refusal {
         members.requireLevel(FeatureLevel.COORDINATOR_TOKENS, "a token for a coordinator");
         if (members.find(name).filter(Journal.Member::connected).isPresent()) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NAME_TAKEN, "coordinator " + name + " is connected; choose another name");
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.NAME_TAKEN,
+                    "coordinator " + name + " is connected; choose another name");
         }
     }
 
     /** Whether a newcomer of this name takes the place of a lost voter. */
-    boolean replaces(String name) { return members.find(name).filter(member -> !member.connected()).isPresent(); }
+    boolean replaces(String name) {
+        return members.find(name).filter(member -> !member.connected()).isPresent();
+    }
 
     CoordinatorSetup prepare(String name, JoiningCoordinator joining) throws Refusal {
         requireVacant(name);
         if (joining.getFeatureLevel() < members.featureLevel()) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.FEATURE_LEVEL, "this host's version of Rota is older than the coordinators'; upgrade it first");
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.FEATURE_LEVEL,
+                    "this host's version of Rota is older than the coordinators'; upgrade it first");
         }
-        if (joining.getHostsCount() > MAX_HOSTS || !joining.getHostsList().stream().allMatch(Names::isHost)) {
+        if (joining.getHostsCount() > MAX_HOSTS
+                || !joining.getHostsList().stream().allMatch(Names::isHost)) {
             throw Requests.usage("expected at most " + MAX_HOSTS + " host names or IP addresses, without a port");
         }
         return host.prepare(name, joining);
     }
 
     /** Removes the lost voter of this name, if there is one. Its successor has an empty journal, so it must begin as a learner. */
-    CompletableFuture<Boolean> vacate(String name) { return replaces(name) ? changes.remove("", name) : CompletableFuture.completedFuture(false); }
+    CompletableFuture<Boolean> vacate(String name) {
+        return replaces(name) ? changes.remove("", name) : CompletableFuture.completedFuture(false);
+    }
 }

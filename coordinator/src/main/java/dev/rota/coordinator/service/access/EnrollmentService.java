@@ -1,8 +1,5 @@
 package dev.rota.coordinator.service.access;
-import dev.rota.wire.enrollment.v1.JoiningCoordinator;
 
-import dev.rota.coordinator.runtime.access.CoordinatorPromotion;
-import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.contract.Digest;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.access.JoinToken;
@@ -11,6 +8,8 @@ import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.access.AccessRecords;
+import dev.rota.coordinator.runtime.access.CoordinatorPromotion;
+import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Names;
@@ -21,6 +20,7 @@ import dev.rota.enrollment.RotaCertificates;
 import dev.rota.wire.enrollment.v1.AuthorityCertificates;
 import dev.rota.wire.enrollment.v1.EnrollRequest;
 import dev.rota.wire.enrollment.v1.IssuedCertificate;
+import dev.rota.wire.enrollment.v1.JoiningCoordinator;
 import dev.rota.wire.enrollment.v1.JoiningNode;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -40,14 +40,21 @@ public final class EnrollmentService {
     private final Issuer issuer;
     private final NodeAdmission nodes;
     private final CoordinatorAdmission coordinators;
-private final Clock clock;
+    private final Clock clock;
 
     /** Adds a node to the inventory within the running transaction, and returns its cluster. */
     public interface NodeAdmission {
         String admit(Inventory.Node node, String recipe, String cluster, String by) throws Refusal;
     }
 
-    public EnrollmentService(RequestGate gate, AccessRecords records, Issuer issuer, NodeAdmission nodes, CoordinatorAdmission coordinators, Clock clock) { this.coordinators = coordinators;
+    public EnrollmentService(
+            RequestGate gate,
+            AccessRecords records,
+            Issuer issuer,
+            NodeAdmission nodes,
+            CoordinatorAdmission coordinators,
+            Clock clock) {
+        this.coordinators = coordinators;
         this.gate = gate;
         this.records = records;
         this.issuer = issuer;
@@ -65,11 +72,14 @@ private final Clock clock;
 
     /** Uses a token. A refusal leaves it valid. */
     public CompletableFuture<IssuedCertificate> enroll(EnrollRequest q) {
-        try { gate.requireLeader();
-PublicKey key = publicKey(q.getPublicKey().toByteArray());
+        try {
+            gate.requireLeader();
+            PublicKey key = publicKey(q.getPublicKey().toByteArray());
             String sha256 = Digest.sha256(q.getToken());
-            if (q.hasCoordinator()) { return enrollCoordinator(sha256, key, q); }
-return gate.respond(records.transaction(() -> redeem(sha256, key, q)), issuer::sign);
+            if (q.hasCoordinator()) {
+                return enrollCoordinator(sha256, key, q);
+            }
+            return gate.respond(records.transaction(() -> redeem(sha256, key, q)), issuer::sign);
         } catch (Refusal e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -105,9 +115,10 @@ return gate.respond(records.transaction(() -> redeem(sha256, key, q)), issuer::s
     private Issuer.Grant redeem(String sha256, PublicKey key, EnrollRequest q) throws Refusal {
         String keySha256 = Digest.sha256(key.getEncoded());
         JoinToken token = usable(sha256, keySha256, q);
-Identity identity;
-String cluster = "";
-if (q.hasNode()) { String node = nodeName(token, q.getNode());
+        Identity identity;
+        String cluster = "";
+        if (q.hasNode()) {
+            String node = nodeName(token, q.getNode());
             requireName(q.getNode().getRecipe());
             identity = new Identity.Agent(node);
             cluster = nodes.admit(
@@ -130,22 +141,33 @@ if (q.hasNode()) { String node = nodeName(token, q.getNode());
     }
 
     /** The token is checked before anything is prepared, and is used last. */
-private CompletableFuture<IssuedCertificate> enrollCoordinator(String sha256, PublicKey key, EnrollRequest q) {
-    String keySha256 = Digest.sha256(key.getEncoded());
-    JoiningCoordinator joining = q.getCoordinator();
-    return records.transaction(() -> usable(sha256, keySha256, q).principal().name()).thenCompose(name ->
-        gate.respond(CompletableFuture.completedFuture(name), ready -> Futures.unchecked(() -> coordinators.prepare(name, joining)))
-            .thenCompose(setup -> gate.respond(
-                coordinators.vacate(name).thenCompose(vacated -> records.transaction(() -> {
-                    JoinToken token = usable(sha256, keySha256, q);
-                    records.put("", records.get().with(token.usedBy(token.principal(), keySha256).withRole(CoordinatorPromotion.PENDING)));
-                    records.declare(name, joining.getAddress());
-                    return name;
-                })),
-                admitted -> issuer.signCoordinator(name, joining.getHostsList(), key).setSetup(setup).build())));
-}
+    private CompletableFuture<IssuedCertificate> enrollCoordinator(String sha256, PublicKey key, EnrollRequest q) {
+        String keySha256 = Digest.sha256(key.getEncoded());
+        JoiningCoordinator joining = q.getCoordinator();
+        return records.transaction(
+                        () -> usable(sha256, keySha256, q).principal().name())
+                .thenCompose(name -> gate.respond(
+                                CompletableFuture.completedFuture(name),
+                                ready -> Futures.unchecked(() -> coordinators.prepare(name, joining)))
+                        .thenCompose(setup -> gate.respond(
+                                coordinators
+                                        .vacate(name)
+                                        .thenCompose(vacated -> records.transaction(() -> {
+                                            JoinToken token = usable(sha256, keySha256, q);
+                                            records.put(
+                                                    "",
+                                                    records.get()
+                                                            .with(token.usedBy(token.principal(), keySha256)
+                                                                    .withRole(CoordinatorPromotion.PENDING)));
+                                            records.declare(name, joining.getAddress());
+                                            return name;
+                                        })),
+                                admitted -> issuer.signCoordinator(name, joining.getHostsList(), key)
+                                        .setSetup(setup)
+                                        .build())));
+    }
 
-private JoinToken usable(String sha256, String keySha256, EnrollRequest q) throws Refusal {
+    private JoinToken usable(String sha256, String keySha256, EnrollRequest q) throws Refusal {
         JoinToken token = records.get().tokens().get(JoinToken.id(sha256));
         if (token == null || !token.sha256().equals(sha256)) {
             throw badToken("the token is unknown: it is mistyped, was deleted or expired long ago");
@@ -155,17 +177,21 @@ private JoinToken usable(String sha256, String keySha256, EnrollRequest q) throw
         }
         if (token.expired(clock.now())) {
             throw badToken(
-                    "token " + token.id() + " expired at " + token.expiresAt().truncatedTo(ChronoUnit.SECONDS)); }
-Principal.Kind kind = token.principal().kind();
-if (q.hasNode() != (kind == Principal.Kind.AGENT) || q.hasCoordinator() != (kind == Principal.Kind.COORDINATOR)) {
-    throw Requests.usage(switch (kind) {
-        case AGENT -> "this token is for a node; use it with 'rota-agent join'";
-        case OPERATOR -> "this token is for an operator; use it with 'rota join'";
-        case COORDINATOR -> "this token is for a coordinator; use it with 'rota-coordinator join'";
-    });
-}
-issuer.requireAuthority();
-return token; }
+                    "token " + token.id() + " expired at " + token.expiresAt().truncatedTo(ChronoUnit.SECONDS));
+        }
+        Principal.Kind kind = token.principal().kind();
+        if (q.hasNode() != (kind == Principal.Kind.AGENT)
+                || q.hasCoordinator() != (kind == Principal.Kind.COORDINATOR)) {
+            throw Requests.usage(
+                    switch (kind) {
+                        case AGENT -> "this token is for a node; use it with 'rota-agent join'";
+                        case OPERATOR -> "this token is for an operator; use it with 'rota join'";
+                        case COORDINATOR -> "this token is for a coordinator; use it with 'rota-coordinator join'";
+                    });
+        }
+        issuer.requireAuthority();
+        return token;
+    }
 
     /** A token without a name must not let its holder impersonate another node. */
     private String nodeName(JoinToken token, JoiningNode node) throws Refusal {

@@ -75,10 +75,12 @@ public final class Issuer {
     }
 
     IssuedCertificate.Builder signCoordinator(String name, List<String> hosts, PublicKey key) {
-    return IssuedCertificate.newBuilder().setCertificate(store.authority().orElseThrow().certifyCoordinator(name, hosts, key)).setName(name);
-}
+        return IssuedCertificate.newBuilder()
+                .setCertificate(store.authority().orElseThrow().certifyCoordinator(name, hosts, key))
+                .setName(name);
+    }
 
-List<X509Certificate> trusted() {
+    List<X509Certificate> trusted() {
         return store.trusted();
     }
 

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service.access;
 
-import dev.rota.coordinator.runtime.access.CoordinatorPromotion;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.domain.access.JoinToken;
 import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.access.AccessRecords;
+import dev.rota.coordinator.runtime.access.CoordinatorPromotion;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
@@ -36,17 +36,19 @@ public final class TokenService {
     private static final Duration RETENTION = Duration.ofDays(1);
 
     /** Its holder receives the key of the certificate authority. */
-private static final Duration COORDINATOR_LIFETIME = Duration.ofHours(1);
+    private static final Duration COORDINATOR_LIFETIME = Duration.ofHours(1);
 
-private static final int MAX_TOKENS = 5_000;
+    private static final int MAX_TOKENS = 5_000;
 
     private final RequestGate gate;
     private final AccessRecords records;
     private final Issuer issuer;
     private final CoordinatorAdmission coordinators;
-private final Clock clock;
+    private final Clock clock;
 
-    public TokenService(RequestGate gate, AccessRecords records, Issuer issuer, CoordinatorAdmission coordinators, Clock clock) { this.coordinators = coordinators;
+    public TokenService(
+            RequestGate gate, AccessRecords records, Issuer issuer, CoordinatorAdmission coordinators, Clock clock) {
+        this.coordinators = coordinators;
         this.gate = gate;
         this.records = records;
         this.issuer = issuer;
@@ -61,7 +63,8 @@ private final Clock clock;
                     token -> CreatedToken.newBuilder()
                             .setToken(view(token))
                             .setCaFingerprint(RotaCertificates.fingerprint(issuer.trusted()))
-                            .addAllCoordinators(issuer.coordinators()).setReplaces(coordinators.replaces(q.getCoordinator()))
+                            .addAllCoordinators(issuer.coordinators())
+                            .setReplaces(coordinators.replaces(q.getCoordinator()))
                             .build());
         });
     }
@@ -91,8 +94,10 @@ private final Clock clock;
         if (earlier != null || records.isRepeated(requestId)) {
             throw Requests.usage("this token or request id was used before; choose a new one");
         }
-        if (token.principal().kind() == Principal.Kind.COORDINATOR) { coordinators.requireVacant(token.principal().name()); }
-Access access = records.get().withoutTokens(t -> t.expired(clock.now().minus(RETENTION)));
+        if (token.principal().kind() == Principal.Kind.COORDINATOR) {
+            coordinators.requireVacant(token.principal().name());
+        }
+        Access access = records.get().withoutTokens(t -> t.expired(clock.now().minus(RETENTION)));
         if (access.tokens().size() >= MAX_TOKENS) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
@@ -132,13 +137,18 @@ Access access = records.get().withoutTokens(t -> t.expired(clock.now().minus(RET
         }
         Requests.text("a zone", q.getZone(), 63);
         Principal principal;
-String role = q.getRole();
-if (!q.getCoordinator().isEmpty()) {
-    if (!(q.getOperator() + role + q.getNode() + q.getCluster() + q.getZone()).isEmpty()) { throw Requests.usage("a coordinator's token takes no --operator, --role, --node, --cluster or --zone"); }
-    if (lifetime.compareTo(COORDINATOR_LIFETIME) > 0) { throw Requests.usage("a coordinator's token is valid for at most 1 hour"); }
-    principal = new Principal(Principal.Kind.COORDINATOR, q.getCoordinator());
-    role = CoordinatorPromotion.PENDING;
-} else if (q.getOperator().isEmpty() && (q.getRole().isEmpty()
+        String role = q.getRole();
+        if (!q.getCoordinator().isEmpty()) {
+            if (!(q.getOperator() + role + q.getNode() + q.getCluster() + q.getZone()).isEmpty()) {
+                throw Requests.usage("a coordinator's token takes no --operator, --role, --node, --cluster or --zone");
+            }
+            if (lifetime.compareTo(COORDINATOR_LIFETIME) > 0) {
+                throw Requests.usage("a coordinator's token is valid for at most 1 hour");
+            }
+            principal = new Principal(Principal.Kind.COORDINATOR, q.getCoordinator());
+            role = CoordinatorPromotion.PENDING;
+        } else if (q.getOperator().isEmpty()
+                && (q.getRole().isEmpty()
                         || (Recipe.isName(q.getRole()) && Role.of(q.getRole()).isEmpty()))) {
             principal = new Principal(Principal.Kind.AGENT, q.getNode());
         } else if (q.getOperator().isEmpty() || Role.of(q.getRole()).isEmpty()) {
@@ -150,7 +160,9 @@ if (!q.getCoordinator().isEmpty()) {
         }
         return new JoinToken(
                 q.getTokenSha256(),
-                principal, role, q.getCluster(),
+                principal,
+                role,
+                q.getCluster(),
                 q.getZone(),
                 by,
                 clock.now().truncatedTo(ChronoUnit.MILLIS).plus(lifetime),

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.service.request;
 
-import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.RolloutOptions.GateOverrides;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
@@ -15,13 +15,14 @@ public final class InheritedDefaults {
 
     /** The part of {@code stored} that applies to the request. */
     public static PlanDefaults of(CreatePlanRequest q, PlanDefaults configured) {
-// A backup that fails must not leave the service stopped.
-PlanDefaults stored = q.getBackup() ? configured.orOnFailure(FailurePolicy.Then.ROLLBACK_NODE) : configured;
+        // A backup that fails must not leave the service stopped.
+        PlanDefaults stored = q.getBackup() ? configured.orOnFailure(FailurePolicy.Then.ROLLBACK_NODE) : configured;
         OperationKind kind = PlanRequests.kinds(q).get(0);
         // The operations that scripts can run are those that an operator chooses freely; the others recover from a
         // failure.
         boolean routine = kind.scriptable() && !q.getReconfigure().getLastGood();
-        boolean takesTurns = kind != OperationKind.RELOAD && kind != OperationKind.RESTORE && kind != OperationKind.BACKUP;
+        boolean takesTurns =
+                kind != OperationKind.RELOAD && kind != OperationKind.RESTORE && kind != OperationKind.BACKUP;
         GateOverrides gate = stored.gate();
         return new PlanDefaults(
                 // A default must not refuse a rollback that needs a full stop.
@@ -31,7 +32,12 @@ PlanDefaults stored = q.getBackup() ? configured.orOnFailure(FailurePolicy.Then.
                         takesTurns && q.getMaxUnavailable() == 0 && q.getMaxUnavailablePercent() == 0,
                         stored.maxUnavailable()),
                 when(takesTurns && q.getMinServing() == 0 && q.getMinServingPercent() == 0, stored.minServing()),
-                when(routine && !q.getBackup() && q.getCanaryCount() == 0 && q.getCanariesCount() == 0 && !q.getNoCanary(),
+                when(
+                        routine
+                                && !q.getBackup()
+                                && q.getCanaryCount() == 0
+                                && q.getCanariesCount() == 0
+                                && !q.getNoCanary(),
                         stored.canaries()),
                 new GateOverrides(
                         when(!q.hasGateWaitMs(), gate.initial()),

@@ -82,7 +82,7 @@ public final class PlanRequests {
             case ROLLBACK -> !q.getRollbackOf().isEmpty();
             case RESTORE -> !q.getRestoreNode().isEmpty() || q.getRejoinCount() > 0;
             case RESTART -> q.getRestart();
-case BACKUP -> q.getBackup();
+            case BACKUP -> q.getBackup();
             case RELOAD -> q.hasReload();
             case RECONFIGURE -> q.hasReconfigure();
             case PATCH -> q.hasPatch();
@@ -97,7 +97,9 @@ case BACKUP -> q.getBackup();
             throw usage(
                     "a plan must be exactly one of: upgrade, rollback, restore, restart, backup, reconfigure, patch or reload");
         }
-        if (selectsNodes(q) && Stream.of(OperationKind.ROLLBACK, OperationKind.RESTORE, OperationKind.BACKUP).anyMatch(kinds::contains)) {
+        if (selectsNodes(q)
+                && Stream.of(OperationKind.ROLLBACK, OperationKind.RESTORE, OperationKind.BACKUP)
+                        .anyMatch(kinds::contains)) {
             throw usage(
                     "--nodes and --exclude cannot be used for a " + kinds.get(0).label());
         }
@@ -120,7 +122,7 @@ case BACKUP -> q.getBackup();
                         ? rejoin(q, loss)
                         : new OperationRequest.Restore(q.getRestoreNode(), q.getRestoreBackup(), loss);
             case RESTART -> new OperationRequest.Restart();
-case BACKUP -> new OperationRequest.Backup();
+            case BACKUP -> new OperationRequest.Backup();
             case RECONFIGURE ->
                 new OperationRequest.Reconfigure(
                         q.getReconfigure().getRestart(), q.getReconfigure().getLastGood());

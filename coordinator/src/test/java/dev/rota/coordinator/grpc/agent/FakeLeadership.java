@@ -1,7 +1,7 @@
 package dev.rota.coordinator.grpc.agent;
 
-import java.util.List;
 import dev.rota.coordinator.port.Leadership;
+import java.util.List;
 
 /** Leads until the test says otherwise. */
 public final class FakeLeadership implements Leadership {
@@ -15,13 +15,17 @@ public final class FakeLeadership implements Leadership {
     }
 
     @Override
-public String own() { return "c1"; }
+    public String own() {
+        return "c1";
+    }
 
-@Override
-public List<String> addresses() { return List.of(); }
+    @Override
+    public List<String> addresses() {
+        return List.of();
+    }
 
-@Override
-public boolean leads() {
+    @Override
+    public boolean leads() {
         return leader.equals("c1");
     }
 

@@ -95,7 +95,11 @@ class PeerReplicationTest {
                         }
                     },
                     transfers,
-                    () -> dev.rota.wire.peer.v1.Description.newBuilder().setVersion("1").setInventorySha256("digest of " + name).setConsoleUrl("https://" + name).build(),
+                    () -> dev.rota.wire.peer.v1.Description.newBuilder()
+                            .setVersion("1")
+                            .setInventorySha256("digest of " + name)
+                            .setConsoleUrl("https://" + name)
+                            .build(),
                     () -> NOON,
                     shared::add);
             server = GrpcServer.start(
@@ -191,7 +195,14 @@ class PeerReplicationTest {
     void eachSaysWhichClustersItHasAndWhatTimeItIs() {
         assertThat(first.clients.describe("c2").join())
                 .isEqualTo(new ArtifactPeers.Description(
-                        "digest of c2", Optional.of(NOON), FeatureLevel.SUPPORTED, "", "1", "https://c2", "", java.util.Map.of()));
+                        "digest of c2",
+                        Optional.of(NOON),
+                        FeatureLevel.SUPPORTED,
+                        "",
+                        "1",
+                        "https://c2",
+                        "",
+                        java.util.Map.of()));
     }
 
     @Test

@@ -1,8 +1,9 @@
 package dev.rota.coordinator.sim.operator;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,7 +21,9 @@ class BackupTest {
         RollbackCommandTest.after(traits, "rota backup shop --apply; settle", s -> {
             assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
             assertThat(s.batches("stop")).hasSize(stops);
-            assertThat(s.plan().getBatches(s.plan().getBatchesCount() - 1).getLanesList()).hasSize(3).allMatch(lane -> lane.getPhasesList().equals(List.of("copy")));
+            assertThat(s.plan().getBatches(s.plan().getBatchesCount() - 1).getLanesList())
+                    .hasSize(3)
+                    .allMatch(lane -> lane.getPhasesList().equals(List.of("copy")));
             s.run("rota nodes restore n1 --accept-loss --apply", "settle");
             assertThat(s.rollouts()).endsWith("shop-2 succeeded");
         });
@@ -28,7 +31,7 @@ class BackupTest {
 
     @Test
     void aServerWhoseBackupFailsIsStartedAgain() {
-        RollbackCommandTest.after(SERVER, "fail backup FAILS; rota backup shop --apply; settle", s -> {
+        RollbackCommandTest.after(SERVER, "fail backup FAILS_BEFORE_EFFECT; rota backup shop --apply; settle", s -> {
             assertThat(s.rollouts()).containsExactly("shop-1 rolled-back");
             assertThat(s.world().shop().servers()).allMatch(server -> server.runs() && !server.drained);
         });
@@ -36,25 +39,34 @@ class BackupTest {
 
     @Test
     void aRequiredCopyThatFailsKeepsTheUpgradedServiceRunning() {
-        RollbackCommandTest.after(SERVER, "fail copy FAILS; rota upgrade shop --to 2.0 --apply; settle", s -> {
-            assertThat(s.rollouts()).containsExactly("shop-1 held");
-            assertThat(s.world().shop().servers()).allMatch(server -> server.running == 2 && !server.drained);
-            s.run("rota rollouts retry shop", "settle");
-            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
-        });
+        RollbackCommandTest.after(
+                SERVER, "fail copy FAILS_BEFORE_EFFECT; rota upgrade shop --to 2.0 --apply; settle", s -> {
+                    assertThat(s.rollouts()).containsExactly("shop-1 held");
+                    assertThat(s.world().shop().servers()).allMatch(server -> server.running == 2 && !server.drained);
+                    s.run("rota rollouts retry shop", "settle");
+                    assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+                });
     }
 
     @Test
     void nightlyBackupsKeepWhatTheRollbackNeeds() {
-        RollbackCommandTest.after(SERVER, "rota upgrade shop --to 2.0 --apply; settle" + "; rota backup shop --apply; settle".repeat(3), s -> {
-            assertThat(s.world().shop().server("n1").orElseThrow().backups).extracting(Server.Backup::hop).containsExactly("shop-1.1", "shop-4.1");
-            s.run("rota rollback shop --accept-loss", "settle");
-            assertThat(s.world().shop().servers()).allMatch(server -> server.running == 1);
-        });
+        RollbackCommandTest.after(
+                SERVER,
+                "rota upgrade shop --to 2.0 --apply; settle" + "; rota backup shop --apply; settle".repeat(3),
+                s -> {
+                    assertThat(s.world().shop().server("n1").orElseThrow().backups)
+                            .extracting(Server.Backup::hop)
+                            .containsExactly("shop-1.1", "shop-4.1");
+                    s.run("rota rollback shop --accept-loss", "settle");
+                    assertThat(s.world().shop().servers()).allMatch(server -> server.running == 1);
+                });
     }
 
     @Test
     void aStoppedServerIsNotStartedForItsBackup() {
-        RollbackCommandTest.after(SERVER, "crash n1; sleep 10", s -> assertThat(s.output("rota backup shop")).endsWith("[VERSION_UNKNOWN]"));
+        RollbackCommandTest.after(
+                SERVER,
+                "crash n1; sleep 10",
+                s -> assertThat(s.output("rota backup shop")).endsWith("[VERSION_UNKNOWN]"));
     }
 }

@@ -573,7 +573,9 @@ final class Generator {
         } else if (dice < 68) {
             plan("rota plan shop --to " + ShopNode.version(Math.max(1, newest - 1)) + " --allow-downgrade" + options()
                     + window);
-        } else if (dice < 77 && shop.has(Trait.COPIES)) { plan("rota backup shop" + window); } else if (dice < 77) {
+        } else if (dice < 77 && shop.has(Trait.COPIES)) {
+            plan("rota backup shop" + window);
+        } else if (dice < 77) {
             plan("rota restart shop" + options() + selection() + window);
         } else if (dice < 83) {
             plan("rota nodes restore " + node() + option(70, "--accept-loss") + window);

@@ -1,11 +1,10 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.coordinator.domain.data.CopyPolicy;
-import java.time.Duration;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.review.ReviewRule;
@@ -23,6 +22,7 @@ import dev.rota.coordinator.sim.Agent;
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.coordinator.sim.Site;
 import dev.rota.wire.agent.v1.StepId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -151,7 +151,13 @@ final class OperatorWorld extends Site {
                         commands.onLeader(process),
                         Map.of(ShopRecipe.NAME, checks),
                         ShopCommands.ofCoordinators(),
-                        ReviewRule.OPTIONAL), source.settings(policy), new CopyPolicy.Table(traits.contains(Trait.COPIES) ? new CopyPolicy("/repository", true, 1, Duration.ofDays(7)) : CopyPolicy.NONE, Map.of()));
+                        ReviewRule.OPTIONAL),
+                source.settings(policy),
+                new CopyPolicy.Table(
+                        traits.contains(Trait.COPIES)
+                                ? new CopyPolicy("/repository", true, 1, Duration.ofDays(7))
+                                : CopyPolicy.NONE,
+                        Map.of()));
     }
 
     @Override

@@ -129,7 +129,8 @@ final class PlanCommands {
                 .setFromBackups(a.has("--from-backups"))
                 .setAcceptLoss(a.has("--accept-loss"))
                 .setNoBackup(a.has("--no-backup"))
-                .setRestart(a.at(1).equals("restart")).setBackup(a.at(1).equals("backup"));
+                .setRestart(a.at(1).equals("restart"))
+                .setBackup(a.at(1).equals("backup"));
         if (a.has("--defer-finalize")) {
             q.setDeferFinalize(true);
         }

@@ -255,7 +255,9 @@ class ReleasePolicyTest {
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(), "", false);
+                Optional.empty(),
+                "",
+                false);
         ReleaseWatch watch = new ReleaseWatch(
                 ShopRecipe.NAME,
                 Instant.EPOCH,

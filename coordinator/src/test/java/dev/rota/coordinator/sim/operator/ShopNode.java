@@ -48,7 +48,8 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
     @Override
     public Hello.Builder hello() {
         List<String> revisions = world.recipeDigests();
-        return Hello.newBuilder().setCopiesBackups(true)
+        return Hello.newBuilder()
+                .setCopiesBackups(true)
                 .setRecipe(world.product())
                 .setRecipeDigest(revisions.get(0))
                 .addAllCommands(ShopCommands.ofAgents())

@@ -90,7 +90,9 @@ final class ShopSteps {
             return "the configuration is invalid";
         }
         String error = step.perform();
-if (error.isEmpty() && order.getPruneBackups()) { step.cleanUp(); }
+        if (error.isEmpty() && order.getPruneBackups()) {
+            step.cleanUp();
+        }
         int lost = shop.takeLostWrites();
         if (lost > 0 && !lossAccepted.test(step.rollout)) {
             throw new Breach("acknowledged writes are lost without --accept-loss", lost + " by " + step);
@@ -256,7 +258,15 @@ if (error.isEmpty() && order.getPruneBackups()) { step.cleanUp(); }
                     return finalizeRelease();
                 }
                 case CLEANUP -> cleanUp();
-case COPY -> { if (order.getCopy().getHopsMap().keySet().stream().noneMatch(hop -> hop.startsWith(rollout + ".")) && from == to && !server.store.empty && server.store.usable() && server.backups.stream().anyMatch(b -> b.rollout().equals(rollout))) { throw new Breach("a new backup is not copied", toString()); } }
+                case COPY -> {
+                    if (order.getCopy().getHopsMap().keySet().stream().noneMatch(hop -> hop.startsWith(rollout + "."))
+                            && from == to
+                            && !server.store.empty
+                            && server.store.usable()
+                            && server.backups.stream().anyMatch(b -> b.rollout().equals(rollout))) {
+                        throw new Breach("a new backup is not copied", toString());
+                    }
+                }
                 default -> {}
             }
             return "";

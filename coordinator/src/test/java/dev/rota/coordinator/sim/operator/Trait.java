@@ -66,10 +66,10 @@ enum Trait {
     CONFIGURATION,
     /** The recipe neither drains, stops nor starts anything, like that of hosts without a product. */
     NEVER_STOPS,
-/** The cluster requires copies of its backups in a repository. */
-COPIES;
+    /** The cluster requires copies of its backups in a repository. */
+    COPIES;
 
-String label() {
+    String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -132,7 +132,9 @@ String label() {
                     LONG_WAITS,
                     DATA_VERSION,
                     CENSUS,
-                    CONFIGURATION, NEVER_STOPS, COPIES -> 0;
+                    CONFIGURATION,
+                    NEVER_STOPS,
+                    COPIES -> 0;
         };
     }
 }

@@ -1,13 +1,13 @@
 package dev.rota.agent.action.compose.host;
-import java.util.ArrayDeque;
-import java.util.Deque;
 
-import java.util.LinkedHashSet;
 import dev.rota.agent.action.compose.model.ProjectConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,24 +40,29 @@ public record ComposeTool(Programs programs, String project, ProjectFiles files)
     }
 
     /**
- * The other files that the Compose files name, such as those of {@code env_file}, {@code include} and {@code secrets}. Compose's output
- * omits some of them, so every word that is the path of a file counts.
- */
-public List<Path> includedFiles() {
-    Set<Path> found = new LinkedHashSet<>();
-    for (Deque<Path> unread = new ArrayDeque<>(files.composeFiles()); !unread.isEmpty(); ) {
-        Path naming = unread.pop();
-        for (String word : ProjectFiles.content(naming).replaceAll("(?m)(^|\\s)#.*", "").split("[^\\w./@+-]+", -1)) {
-            Stream.of(files.directory().resolve(word), naming.resolveSibling(word)).map(Path::normalize)
-                .filter(file -> !word.startsWith("/") || file.toString().endsWith(".env"))
-                .filter(file -> Files.isRegularFile(file) && found.add(file) && file.toString().matches(".*\\.ya?ml"))
-                .forEach(unread::add);
+     * The other files that the Compose files name, such as those of {@code env_file}, {@code include} and {@code secrets}. Compose's output
+     * omits some of them, so every word that is the path of a file counts.
+     */
+    public List<Path> includedFiles() {
+        Set<Path> found = new LinkedHashSet<>();
+        for (Deque<Path> unread = new ArrayDeque<>(files.composeFiles()); !unread.isEmpty(); ) {
+            Path naming = unread.pop();
+            for (String word : ProjectFiles.content(naming)
+                    .replaceAll("(?m)(^|\\s)#.*", "")
+                    .split("[^\\w./@+-]+", -1)) {
+                Stream.of(files.directory().resolve(word), naming.resolveSibling(word))
+                        .map(Path::normalize)
+                        .filter(file -> !word.startsWith("/") || file.toString().endsWith(".env"))
+                        .filter(file -> Files.isRegularFile(file)
+                                && found.add(file)
+                                && file.toString().matches(".*\\.ya?ml"))
+                        .forEach(unread::add);
+            }
         }
+        return List.copyOf(found);
     }
-    return List.copyOf(found);
-}
 
-private Programs.Answer readConfig(Map<String, String> variables) {
+    private Programs.Answer readConfig(Map<String, String> variables) {
         // The services of different profiles need not be consistent with each other.
         return programs.run(
                 command(List.of("*"), List.of("config", "--no-consistency", "--format", "json")),
