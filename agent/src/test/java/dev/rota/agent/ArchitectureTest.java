@@ -95,6 +95,7 @@ class ArchitectureTest {
                     "..agent.exec..",
                     "..agent.action..",
                     "..agent.job..",
+                    "..agent.copy..",
                     "..agent.config..",
                     "..agent.app..")))
             .should()

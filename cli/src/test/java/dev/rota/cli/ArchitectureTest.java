@@ -21,6 +21,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.RefusalCode;
 import dev.rota.internal.Markup;
+import dev.rota.internal.restic.Snapshot;
 import java.time.Instant;
 import java.util.Map;
 
@@ -42,7 +43,7 @@ class ArchitectureTest {
                             "java.util..",
                             "java.time..",
                             "org.jspecify.annotations")
-                    .or(belongToAnyOf(OperationKind.class, RefusalCode.class, Markup.class)));
+                    .or(belongToAnyOf(OperationKind.class, RefusalCode.class, Markup.class, Snapshot.class)));
 
     @ArchTest
     static final ArchRule viewsReadNoClock = noClasses()

@@ -29,6 +29,7 @@ import dev.rota.coordinator.ledger.WithCoordinatorState;
 import dev.rota.coordinator.rollout.state.WithRolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.service.OperatorWiring;
+import dev.rota.internal.CopyFacts;
 import dev.rota.internal.Markup;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.internal.release.ImageNames;
@@ -104,6 +105,7 @@ class ArchitectureTest {
                     .or(belongToAnyOf(
                             RecipeExtensions.class,
                             ReplacedFacts.class,
+                            CopyFacts.class,
                             ImageNames.class,
                             ImageTag.class,
                             ComposeProducts.class,

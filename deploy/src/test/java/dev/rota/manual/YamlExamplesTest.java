@@ -73,7 +73,7 @@ class YamlExamplesTest {
             case "# coordinator.yaml" -> CoordinatorConfig.load(write(complete(example, COORDINATOR)));
             case "# agent.yaml" -> loadAgent(write(complete(example, AGENT)));
             case "# recipe" -> RecipeLoader.load(completeRecipe(example), page.toString());
-            case "# script" -> assertThat(page.file()).hasFileName("scripts.md");
+            case "# script" -> assertThat(page.file().getFileName().toString()).isIn("scripts.md", "backups.md");
             default -> throw new AssertionError(page + " has an example of no known kind: " + kind);
         }
     }

@@ -12,7 +12,7 @@ import dev.rota.agent.link.CertificateRenewal;
 import dev.rota.agent.link.TlsChannels;
 import dev.rota.contract.Recipe;
 import dev.rota.enrollment.IdentityFiles;
-import dev.rota.enrollment.KnownCoordinators;
+import dev.rota.internal.KnownCoordinators;
 import java.io.IOException;
 import java.time.Clock;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.api.TemplateExpander;
+import dev.rota.agent.action.configuration.SecretFiles;
 import dev.rota.agent.exec.ElapsedClock;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DurableFiles;

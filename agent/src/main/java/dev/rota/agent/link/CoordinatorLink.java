@@ -9,7 +9,7 @@ import dev.rota.agent.job.JobListener;
 import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
-import dev.rota.enrollment.KnownCoordinators;
+import dev.rota.internal.KnownCoordinators;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CoordinatorAddresses;
 import dev.rota.wire.agent.v1.CoordinatorMessage;

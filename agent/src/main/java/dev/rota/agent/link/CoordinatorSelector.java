@@ -1,6 +1,6 @@
 package dev.rota.agent.link;
 
-import dev.rota.enrollment.KnownCoordinators;
+import dev.rota.internal.KnownCoordinators;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.rota.agent.link;
 
-import dev.rota.enrollment.KnownCoordinators;
+import dev.rota.internal.KnownCoordinators;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.IdentifyRequest;
 import io.grpc.ManagedChannel;

@@ -7,6 +7,7 @@ import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.ConfigurationReport;
+import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Module;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
@@ -62,7 +63,9 @@ public final class MessageRedactor {
                                 .setAccount(secrets.name(b.getTestAccount().getAccount()))
                                 .setError(secrets.text(b.getTestAccount().getError())))
                         .build();
-            case HELLO, HEARTBEAT, BODY_NOT_SET -> message;
+            case HEARTBEAT ->
+                message.toBuilder().setHeartbeat(redact(message.getHeartbeat())).build();
+            case HELLO, BODY_NOT_SET -> message;
         };
     }
 
@@ -210,6 +213,12 @@ public final class MessageRedactor {
                         list.getReplacedList().stream().map(this::redact).toList())
                 .clearProblems()
                 .addAllProblems(texts(list.getProblemsList()))
+                .clearCopies()
+                .addAllCopies(list.getCopiesList().stream()
+                        .map(copy -> copy.toBuilder()
+                                .setBackup(redact(copy.getBackup()))
+                                .build())
+                        .toList())
                 .setRepositoryProblem(secrets.text(list.getRepositoryProblem()))
                 .setCopyFailure(secrets.text(list.getCopyFailure()))
                 .build();
@@ -285,5 +294,13 @@ public final class MessageRedactor {
         Map<String, String> redacted = new TreeMap<>();
         entries.forEach((key, value) -> redacted.put(secrets.name(key), values.apply(key, value)));
         return redacted;
+    }
+
+    private Heartbeat redact(Heartbeat beat) {
+        return beat.getOtherCoordinatorsUnreachable().isEmpty()
+                ? beat
+                : beat.toBuilder()
+                        .setOtherCoordinatorsUnreachable(secrets.text(beat.getOtherCoordinatorsUnreachable()))
+                        .build();
     }
 }

@@ -2,7 +2,7 @@ package dev.rota.agent.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.enrollment.KnownCoordinators;
+import dev.rota.internal.KnownCoordinators;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLoader;
-import dev.rota.enrollment.KnownCoordinators;
+import dev.rota.internal.KnownCoordinators;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Observe;

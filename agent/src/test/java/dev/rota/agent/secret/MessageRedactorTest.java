@@ -25,6 +25,8 @@ class MessageRedactorTest {
             "recipe",
             "rollout",
             "hop",
+            "snapshot",
+            "holder",
             "node",
             "sha256",
             "archives",

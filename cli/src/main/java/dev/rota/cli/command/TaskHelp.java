@@ -33,6 +33,7 @@ final class TaskHelp {
                     "restart chat --apply",
                     "reconfigure chat --apply",
                     "reload chat --modules mod_muc --apply",
+                    "backup chat",
                     "run sunday.yaml --wait"),
             new Task(
                     "Follow and recover",

@@ -340,11 +340,9 @@ class RequestTest {
                                 .setName("c2")
                                 .build());
         assertThat(add.exitCode()).isZero();
-        assertThat(add.err())
-                .startsWith("hint: also update the other coordinators' configuration files")
-                .contains("add c4 to 'coordinators'");
+        assertThat(add.err()).startsWith("hint: ").contains("'coordinators', add c4");
         assertThat(remove.exitCode()).isZero();
-        assertThat(remove.err()).contains("stop c2 permanently and remove it from 'coordinators'");
+        assertThat(remove.err()).contains("stop c2 permanently", "'coordinators', remove it");
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
+import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
@@ -301,8 +302,8 @@ class MetricsTest {
     void theReferenceListsExactlyWhatIsExported() throws IOException, InterruptedException {
         holdWithMixedVersionsForTwoDays();
         releasesChecked("");
+        copiesListed();
         String text = scrape();
-
         List<String> exported = text.lines()
                 .filter(line -> line.startsWith("# TYPE "))
                 .map(line -> line.split(" ", 4))
@@ -446,5 +447,16 @@ class MetricsTest {
                 .timeout(Installation.PATIENCE)
                 .build();
         return CLIENT.send(request, HttpResponse.BodyHandlers.ofString());
+    }
+
+    private void copiesListed() {
+        coordinator
+                .config()
+                .use(coordinator
+                        .config()
+                        .settings()
+                        .with(new CopyPolicy.Table(
+                                new CopyPolicy("/srv/restic", false, 7, Duration.ofDays(7)), Map.of())));
+        coordinator.copies().list("chat", List.of("n1")).join();
     }
 }

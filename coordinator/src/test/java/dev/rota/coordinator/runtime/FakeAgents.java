@@ -1,7 +1,11 @@
 package dev.rota.coordinator.runtime;
 
 import com.google.protobuf.Timestamp;
+import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.port.AgentLinks;
+import dev.rota.wire.agent.v1.Backup;
+import dev.rota.wire.agent.v1.BackupCopy;
+import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ListModules;
@@ -158,6 +162,16 @@ public final class FakeAgents implements AgentLinks {
                                     : seen);
         } else if (m.hasListModules()) {
             coordinator.agentEvents().modules(node, modules(node, m.getListModules()));
+        } else if (m.hasListBackups() && !m.getListBackups().getRepository().isEmpty()) {
+            coordinator
+                    .agentEvents()
+                    .backups(
+                            node,
+                            BackupList.newBuilder()
+                                    .setRequestId(m.getListBackups().getRequestId())
+                                    .addCopies(BackupCopy.newBuilder()
+                                            .setBackup(Backup.newBuilder().setAt(TimeCodec.timestamp(Shop.NOON))))
+                                    .build());
         } else if (m.hasRunStep()) {
             run(node, m.getRunStep());
         } else if (m.hasResultAck()) {

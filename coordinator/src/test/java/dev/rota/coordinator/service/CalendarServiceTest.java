@@ -222,7 +222,7 @@ class CalendarServiceTest {
                 window(
                         "an unknown operation",
                         w -> w.setScope(Scope.newBuilder().addOperations("update")),
-                        "USAGE: the operation must be one of patch, reconfigure, reload, restart, restore, rollback, upgrade, not 'update'"),
+                        "USAGE: the operation must be one of backup, patch, reconfigure, reload, restart, restore, rollback, upgrade, not 'update'"),
                 window(
                         "an unknown mode",
                         w -> w.setScope(Scope.newBuilder().addModes("hard")),

@@ -2,6 +2,7 @@ package dev.rota.agent.action.compose;
 
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;

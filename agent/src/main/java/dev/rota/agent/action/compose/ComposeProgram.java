@@ -5,6 +5,7 @@ import static dev.rota.agent.action.compose.host.ComposeFailure.refused;
 import com.google.gson.JsonParseException;
 import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.compose.host.ComposeFailure;
+import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.host.Programs;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

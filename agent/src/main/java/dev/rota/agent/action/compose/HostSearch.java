@@ -7,6 +7,7 @@ import static dev.rota.agent.action.compose.rule.ServiceSets.only;
 
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.Docker;
+import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.rule.ApplicationFinder;

@@ -12,6 +12,7 @@ import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.ComposeTool;
 import dev.rota.agent.action.compose.host.Docker;
 import dev.rota.agent.action.compose.host.HostFiles;
+import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.host.ProjectFiles;
 import dev.rota.agent.action.compose.host.ServiceRecords;

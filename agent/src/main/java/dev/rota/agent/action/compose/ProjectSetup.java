@@ -8,6 +8,7 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.Docker;
+import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.host.ServiceRecords;
 import dev.rota.agent.action.compose.model.HostMount;

@@ -5,6 +5,7 @@ import static dev.rota.agent.action.compose.host.ComposeFailure.refused;
 import static dev.rota.agent.action.compose.rule.ServiceSets.except;
 import static dev.rota.agent.action.compose.rule.ServiceSets.only;
 
+import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.rule.ImageGroups;
 import dev.rota.internal.release.ImageFacts;

@@ -4,6 +4,7 @@ import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
 
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.HostFiles;
+import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.rule.ContainerLayer;
 import dev.rota.agent.action.compose.rule.InstalledOnce;

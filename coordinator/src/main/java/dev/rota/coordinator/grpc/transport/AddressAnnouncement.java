@@ -2,7 +2,7 @@ package dev.rota.coordinator.grpc.transport;
 
 import dev.rota.coordinator.port.Leadership;
 import dev.rota.coordinator.security.Identity;
-import dev.rota.enrollment.KnownCoordinators;
+import dev.rota.internal.KnownCoordinators;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

@@ -10,10 +10,9 @@ import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.Turns;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Adds the steps that copy a finished plan's backups: one among its preparations, and one after everything else. */
 public final class CopyLayout {
@@ -46,18 +45,14 @@ public final class CopyLayout {
         List<Batch> batches = new ArrayList<>(plan.batches());
         Batch first = batches.get(0);
         if (first.has(Phase.STAGE) || first.has(Phase.CHECK)) {
-            Map<String, List<PlannedStep>> steps = new LinkedHashMap<>();
-            first.lanes().forEach(lane -> steps.put(lane.node(), new ArrayList<>(lane.steps())));
-            nodes.forEach(node ->
-                    steps.computeIfAbsent(node, any -> new ArrayList<>()).add(0, PREPARE));
+            Stream<Lane> existing =
+                    first.lanes().stream().map(lane -> nodes.contains(lane.node()) ? prepared(lane) : lane);
+            Stream<Lane> further = nodes.stream()
+                    .filter(node ->
+                            first.lanes().stream().noneMatch(lane -> lane.node().equals(node)))
+                    .map(node -> new Lane(node, List.of(PREPARE)));
             batches.set(
-                    0,
-                    new Batch(
-                            first.title(),
-                            steps.entrySet().stream()
-                                    .map(lane -> new Lane(lane.getKey(), lane.getValue()))
-                                    .toList(),
-                            first.safePoint()));
+                    0, new Batch(first.title(), Stream.concat(existing, further).toList(), first.safePoint()));
         } else if (plan.operation() instanceof Operation.Backup && plan.turns().equals(Turns.PLAIN)) {
             batches.add(0, batch("prepare", nodes, PREPARE));
         }
@@ -68,5 +63,11 @@ public final class CopyLayout {
     private static Batch batch(String title, List<String> nodes, PlannedStep step) {
         return new Batch(
                 title, nodes.stream().map(node -> new Lane(node, List.of(step))).toList(), true);
+    }
+
+    private static Lane prepared(Lane lane) {
+        return new Lane(
+                lane.node(),
+                Stream.concat(Stream.of(PREPARE), lane.steps().stream()).toList());
     }
 }

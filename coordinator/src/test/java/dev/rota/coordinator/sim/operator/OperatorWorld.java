@@ -153,16 +153,18 @@ final class OperatorWorld extends Site {
                         ShopCommands.ofCoordinators(),
                         ReviewRule.OPTIONAL),
                 source.settings(policy),
-                new CopyPolicy.Table(
-                        traits.contains(Trait.COPIES)
-                                ? new CopyPolicy("/repository", true, 1, Duration.ofDays(7))
-                                : CopyPolicy.NONE,
-                        Map.of()));
+                copies());
     }
 
     @Override
     protected void onBoot(Coordinator coordinator) {
-        coordinator.config().use(coordinator.config().settings().with(source.settings(policy)));
+        coordinator
+                .config()
+                .use(coordinator
+                        .config()
+                        .settings()
+                        .with(source.settings(policy))
+                        .with(copies()));
         services.put(coordinator, Services.of(coordinator, artifacts, source));
     }
 
@@ -406,5 +408,13 @@ final class OperatorWorld extends Site {
 
     boolean hasPolicy() {
         return policy;
+    }
+
+    private CopyPolicy.Table copies() {
+        return new CopyPolicy.Table(
+                traits.contains(Trait.COPIES)
+                        ? new CopyPolicy("/repository", true, 1, Duration.ofDays(7))
+                        : CopyPolicy.NONE,
+                Map.of());
     }
 }

@@ -1,20 +1,20 @@
-package dev.rota.agent.action.compose;
+package dev.rota.agent.action.compose.host;
 
 import dev.rota.agent.action.compose.rule.ImageSafety;
 import java.util.function.Consumer;
 
 /** A command's output. Everything may quote an image, so each call prints exactly one line, without control characters. */
-record Printer(Consumer<String> output, Consumer<String> errors) {
-    void line(String text) {
+public record Printer(Consumer<String> output, Consumer<String> errors) {
+    public void line(String text) {
         output.accept(ImageSafety.printable(text));
     }
 
-    void pair(String name, String value) {
+    public void pair(String name, String value) {
         line(name + "=" + value);
     }
 
     /** For what a script must not take for the command's result. */
-    void remark(String text) {
+    public void remark(String text) {
         errors.accept(ImageSafety.printable(text));
     }
 }

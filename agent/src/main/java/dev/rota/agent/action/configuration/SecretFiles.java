@@ -1,4 +1,4 @@
-package dev.rota.agent.job;
+package dev.rota.agent.action.configuration;
 
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.contract.Recipe;
@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the product's own secrets from the files that a recipe lists under {@code secrets}. */
-final class SecretFiles {
+public final class SecretFiles {
     private static final Logger LOG = LoggerFactory.getLogger(SecretFiles.class);
     private static final int MAX_BYTES = 1024 * 1024;
     private static final int MAX_PER_FILE = 100;
@@ -27,7 +27,7 @@ final class SecretFiles {
     private SecretFiles() {}
 
     /** The secrets that the files hold now. */
-    static List<String> read(Recipe recipe, TemplateExpander values) {
+    public static List<String> read(Recipe recipe, TemplateExpander values) {
         List<String> secrets = new ArrayList<>();
         for (Recipe.SecretFile file : recipe.installation().secrets()) {
             Matcher found = Pattern.compile(values.pattern(file.pattern()), Pattern.MULTILINE)

@@ -1,4 +1,4 @@
-package dev.rota.enrollment;
+package dev.rota.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
