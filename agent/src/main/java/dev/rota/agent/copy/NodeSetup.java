@@ -45,12 +45,10 @@ public final class NodeSetup {
         paths.addAll(ConfigurationPaths.of(context, deadline));
         Path stateDirectory = Path.of(context.values().text("${state.dir}"));
         // Discovery needs a running product, so what it has written is needed too, such as a database's password.
-        // Of the directories, only the owners are.
+
         try (Stream<Path> state = Files.isDirectory(stateDirectory) ? Files.list(stateDirectory) : Stream.of()) {
             for (Path entry : state.toList()) {
-                if (Files.isDirectory(entry)) {
-                    Files.copy(entry, mirror(entry, tree), StandardCopyOption.COPY_ATTRIBUTES);
-                } else if (Files.isRegularFile(entry) && Files.size(entry) <= MAX_BYTES) {
+                if (Files.isRegularFile(entry) && Files.size(entry) <= MAX_BYTES) {
                     paths.add(entry);
                 }
             }

@@ -20,6 +20,8 @@ import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileOwnerAttributeView;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -169,7 +171,7 @@ public final class RestoreAction implements Action<Work.Restore> {
         if (Files.isDirectory(to)) {
             return;
         }
-        Files.createDirectories(to.toAbsolutePath().resolveSibling(""));
+        createParents(to.toAbsolutePath());
         DurableFiles.directory(to);
         Optional<RunAs.Ids> owner = user.ids();
         if (owner.isPresent()) {
@@ -217,6 +219,21 @@ public final class RestoreAction implements Action<Work.Restore> {
         Files.move(saved, target);
         if (readOnly) {
             FileModes.set(target, mode);
+        }
+    }
+
+    /** Each gets the owner of the directory above it. One of root's would lock the product's user out of its own directory. */
+    private static void createParents(Path path) throws IOException {
+        Path parent = path.resolveSibling("");
+        if (Files.isDirectory(parent)) {
+            return;
+        }
+        createParents(parent);
+        Files.createDirectory(parent);
+        UserPrincipal owner = Files.getOwner(parent.resolveSibling(""));
+        if (!Files.getOwner(parent).equals(owner)) {
+            Files.getFileAttributeView(parent, FileOwnerAttributeView.class, NOFOLLOW_LINKS)
+                    .setOwner(owner);
         }
     }
 }
