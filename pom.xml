@@ -18,20 +18,20 @@
     <module>coordinator/legacy</module>
     <module>coordinator/notes</module>
     <module>agent</module>
-    <module>coordinator</module>
     <module>cli</module>
+    <module>coordinator</module>
     <module>deploy</module>
   </modules>
   <properties>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
-    <commonmark.version>0.29.0</commonmark.version>
-    <jsoup.version>1.23.1</jsoup.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <commonmark.version>0.33.0</commonmark.version>
+    <jsoup.version>1.24.1</jsoup.version>
     <commons.compress.version>1.28.0</commons.compress.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <grpc.version>1.83.0</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
     <immutables.version>2.12.2</immutables.version>
     <jetty.version>12.1.16</jetty.version>
     <jgroups.raft.version>1.1.4.Final</jgroups.raft.version>
@@ -45,12 +45,13 @@
     <coordinator.forks>2</coordinator.forks>
     <lib.recur.version>0.17.1</lib.recur.version>
     <maven.compiler.release>17</maven.compiler.release>
+    <nimbus.version>11.39</nimbus.version>
     <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <prometheus.version>1.10.0</prometheus.version>
-    <protobuf.version>4.36.1</protobuf.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>3.2</snakeyaml.version>
@@ -119,7 +120,7 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.14.0</version>
+        <version>2.15.0</version>
       </dependency>
       <dependency>
         <groupId>com.google.errorprone</groupId>
@@ -180,6 +181,11 @@
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
         <version>1.12</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>oauth2-oidc-sdk</artifactId>
+        <version>${nimbus.version}</version>
       </dependency>
       <dependency>
         <groupId>org.mnode.ical4j</groupId>

@@ -13,6 +13,8 @@ packaging=$repo/deploy/packaging
 . "$packaging/tree.sh"
 # shellcheck source=deploy/packaging/formats.sh
 . "$packaging/formats.sh"
+# shellcheck source=deploy/packaging/repositories.sh
+. "$packaging/repositories.sh"
 
 usage() {
     cat << END
@@ -22,6 +24,8 @@ Writes a .deb, an .rpm, a tarball, an SBOM and SHA256SUMS to DIR.
   --version VERSION  label the programs and packages with another version, such as 1.0.1 or 1.1.0-rc1
   --no-build         package the jars as they are, even if a source is newer
   --no-class-data    omit the class-data archives: quicker to build, slower to start
+  --sign KEY         sign the .rpm and SHA256SUMS with this key of gpg
+  --publish REPO     also add the packages to signed apt and dnf repositories in the directory REPO; needs --sign
 END
 }
 
@@ -37,7 +41,7 @@ fail() {
 }
 
 source_version=$(sed -n 's|^  <version>\(.*\)</version>$|\1|p' "$repo/pom.xml")
-label=$source_version formats=(deb rpm tar sbom) compile=yes class_data=yes out=''
+label=$source_version formats=(deb rpm tar sbom) compile=yes class_data=yes out='' key='' publish=''
 while [ $# -gt 0 ]; do
     case $1 in
         --only)
@@ -48,6 +52,11 @@ while [ $# -gt 0 ]; do
         --version)
             [[ ${2:-} =~ ^[0-9]+(\.[0-9]+)+(-[0-9A-Za-z][0-9A-Za-z.]*)?$ ]] || refuse "--version takes a version such as 1.0.1 or 1.1.0-rc1"
             label=$2
+            shift
+            ;;
+        --sign | --publish)
+            [[ ${2:-} = [!-[:space:]]* ]] || refuse "$1 needs a value"
+            if [ "$1" = --sign ]; then key=$2; else publish=$2; fi
             shift
             ;;
         --no-build) compile='' ;;
@@ -66,6 +75,8 @@ while [ $# -gt 0 ]; do
     shift
 done
 [ -n "$out" ] || refuse "name the directory for the packages"
+[ -z "$publish" ] || [ -n "$key" ] || refuse "--publish needs --sign KEY"
+[[ -z $publish || " ${formats[*]} " =~ \ (deb|rpm)\  ]] || refuse "--publish needs the .deb or the .rpm"
 mkdir -p "$out"
 [ -w "$out" ] || fail "$out is not writable"
 out=$(CDPATH='' cd "$out" && pwd -P)
@@ -78,6 +89,18 @@ for format in "${formats[@]}"; do
         sbom) "$repo/deploy/lib/install.sh" jq jq ;;
     esac
 done
+if [ -n "$key" ]; then
+    "$repo/deploy/lib/install.sh" gpg gnupg
+    key=$(signing_key "$key")
+fi
+if [ -n "$publish" ]; then
+    [[ " ${formats[*]} " != *" deb "* ]] || "$repo/deploy/lib/install.sh" apt-ftparchive apt-utils
+    [[ " ${formats[*]} " != *" rpm "* ]] || "$repo/deploy/lib/install.sh" createrepo_c createrepo-c
+    mkdir -p "$publish"
+    [ -w "$publish" ] || fail "$publish is not writable"
+    publish=$(CDPATH='' cd "$publish" && pwd -P)
+    require_same_key
+fi
 jdk=$(readlink -f "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}javac")")
 jdk=${jdk%/bin/javac}
 [ -x "$jdk/bin/jlink" ] || fail "the JDK in $jdk has no jlink; set JAVA_HOME to a complete JDK"
@@ -102,10 +125,15 @@ for format in "${formats[@]}"; do
     "build_$format"
 done
 
+[ -z "$key" ] || sign_rpms
+[ -z "$publish" ] || publish_repositories
+
 for file in "$work"/out/*; do
     mv -f "$file" "$out/"
     echo "$out/${file##*/}"
 done
 cd "$out"
 sha256sum rota_*.deb rota-*.rpm rota-*.tar.gz rota-*.cdx.json > SHA256SUMS
+rm -f SHA256SUMS.asc
+[ -z "$key" ] || sign --detach-sign SHA256SUMS
 echo "$out/SHA256SUMS"

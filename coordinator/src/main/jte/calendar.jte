@@ -65,7 +65,7 @@
           <li class="faint">and ${days.work().size() - 20} more</li>
         @endif
         @for(var run : runs)
-          <li>Script run ${run.getId()} @template.part.badge(state = run.getState()) ${run.getBarred().getSentence()} <code>rota run show ${run.getId()}</code></li>
+          <li>Script run <a href="${Links.run(run.getId())}">${run.getId()}</a> @template.part.badge(state = run.getState()) ${run.getBarred().getSentence()} <code>rota run show ${run.getId()}</code></li>
         @endfor
         @for(var script : standing)
           <li>Script ${script.getName()} @template.part.badge(state = script.getState()) in each opening of ${script.getInWindow()}. ${script.getSentence()} <code>rota why ${script.getName()}</code></li>
@@ -81,7 +81,7 @@
         <p>There is no maintenance window.</p>
       @else
         <table class="stack">
-          <thead><tr><th>Window</th><th>Next opening</th><th>Length</th><th>Repeats</th><th>Applies to</th></tr></thead>
+          <thead><tr><th>Window</th><th>Next opening</th><th>Length</th><th>Repeats</th><th>Applies to</th><th>Action</th></tr></thead>
           <tbody>
           @for(var w : calendar.getWindowsList())
             <tr>
@@ -90,12 +90,19 @@
               <td data-label="Length">${Durations.setting(w.getDurationMs())}</td>
               <td data-label="Repeats">${RecurrenceFormat.of(w)} (${w.getZone()})</td>
               <td data-label="Applies to">${scope(w.getScope())}</td>
+              <td data-label="Action">
+                <form method="post" action="/windows/${Links.encode(w.getName())}/remove">
+                  <input type="hidden" name="csrf" value="${frame.csrf()}">
+                  <label class="check"><input type="checkbox" required> It is no longer needed</label>
+                  <button id="remove-window-${w.getName()}" disabled="${!frame.mayOperate() || (frame.limited() && w.getScope().getClustersCount() == 0)}">Remove</button>
+                </form>
+              </td>
             </tr>
           @endfor
           </tbody>
         </table>
       @endif
-      <code class="command">rota windows add --help</code>
+      <code class="command">rota windows list</code>
     </section>
     <section class="card">
       <h2>Freezes</h2>
@@ -116,7 +123,7 @@
                 <form method="post" action="/freezes/${Links.encode(f.getName())}/remove">
                   <input type="hidden" name="csrf" value="${frame.csrf()}">
                   <label class="check"><input type="checkbox" required> Blocked work may start</label>
-                  <button id="remove-${f.getName()}" disabled="${!frame.mayOperate()}">Remove</button>
+                  <button id="remove-${f.getName()}" disabled="${!frame.mayOperate() || (frame.limited() && f.getScope().getClustersCount() == 0)}">Remove</button>
                 </form>
               </td>
             </tr>
@@ -134,17 +141,31 @@
     <div class="fields">
       <label>From (${days.zone()}; default: now) <input name="from" type="datetime-local" data-option></label>
       <label>Until <input name="to" type="datetime-local" required data-option></label>
-      <label>Cluster
-        <select name="cluster" data-option>
-          <option value="">All</option>
-          @for(var cluster : clusters)
-            <option>${cluster.getName()}</option>
-          @endfor
-        </select>
-      </label>
+      @template.part.clusterChoice(frame = frame, clusters = clusters)
       <label>Reason <input name="reason" required maxlength="500" data-option></label>
     </div>
     <code class="command">rota freezes add --to TIME --reason TEXT</code>
     <p class="buttons"><button id="add-freeze" disabled="${!frame.mayOperate()}">Add freeze</button></p>
+  </form>
+  <form id="window" class="card" method="post" action="/windows" data-command="rota windows add">
+    <h2>Add a window</h2>
+    <input type="hidden" name="csrf" value="${frame.csrf()}">
+    <div class="fields">
+      <label>Name <input name="name" required maxlength="63" data-option="positional"></label>
+      <label>First opening <input name="start" type="datetime-local" required data-option></label>
+      <label>Time zone <input name="zone" value="${days.zone()}" required data-option></label>
+      <label>Length <input name="duration" required placeholder="Such as 90m or 4h" data-option></label>
+      <label>Repeats
+        <select name="rule" data-option>
+          <option value="FREQ=WEEKLY">Every week on that day</option>
+          <option value="FREQ=DAILY">Every day</option>
+          <option value="FREQ=MONTHLY">Every month on that date</option>
+          <option value="">Never</option>
+        </select>
+      </label>
+      @template.part.clusterChoice(frame = frame, clusters = clusters)
+    </div>
+    <code class="command">rota windows add NAME --zone ZONE --start TIME --duration TIME</code>
+    <p class="buttons"><button id="add-window" disabled="${!frame.mayOperate()}">Add window</button></p>
   </form>
 `)

@@ -1,4 +1,5 @@
 @import com.google.common.collect.Lists
+@import dev.rota.coordinator.service.console.ConsoleQueries.Offers
 @import dev.rota.coordinator.service.console.ConsoleQueries.Summary
 @import dev.rota.coordinator.web.view.Action
 @import dev.rota.coordinator.web.view.Frame
@@ -6,6 +7,7 @@
 @import dev.rota.coordinator.web.view.NodeHealth
 @import dev.rota.coordinator.web.view.Slice
 @import dev.rota.wire.operator.v1.Cluster
+@import dev.rota.wire.operator.v1.ClusterReleases
 @import dev.rota.wire.operator.v1.Node
 @import dev.rota.wire.operator.v1.Window
 @import java.util.List
@@ -15,6 +17,8 @@
 @param Slice<Node> nodes
 @param String filter
 @param List<String> releases
+@param ClusterReleases source
+@param Offers offers
 @param List<Window> windows
 @param List<Summary> plans
 !{String path = Links.cluster(cluster.getName());}
@@ -28,6 +32,36 @@
       <p class="card edge ${tone(cluster.getActiveRolloutState())}">Rollout <a id="active" href="${Links.rollout(cluster.getActiveRollout())}">${cluster.getActiveRollout()}</a> is ${cluster.getActiveRolloutState()}.</p>
     @endif
   </div>
+  @if(cluster.getActiveRollout().isEmpty())
+    !{List<String> unfetched = source.getAvailableList().stream().filter(version -> !releases.contains(version)).toList();}
+    <section id="available" class="card">
+      <h2>Available releases</h2>
+      @if(!source.getProblem().isEmpty())
+        <p class="lines">${sentence(readable(source.getProblem()))}</p>
+      @endif
+      <p>${source.hasCheckedAt() ? (source.getAvailableCount() == 0 ? sentence(source.getState()) : "Newer: " + String.join(", ", source.getAvailableList()) + ".") + " Checked at " + time(source.getCheckedAt()) + "." : "The source has not been checked."}</p>
+      @if(!unfetched.isEmpty() && !offers.fetch())
+        <p>Other clusters share the catalogue of ${cluster.getRecipe()}, so an operator of all of them must fetch a release.</p>
+      @elseif(!unfetched.isEmpty())
+        <form method="post" action="${path}/fetch" data-command="rota upgrade ${cluster.getName()}">
+          <input type="hidden" name="csrf" value="${frame.csrf()}">
+          <div class="fields">
+            <label>Release
+              <select id="fetched" name="to" data-option required>
+                @for(var version : Lists.reverse(unfetched))
+                  <option>${version}</option>
+                @endfor
+              </select>
+            </label>
+          </div>
+          <code class="command">rota upgrade ${cluster.getName()} --to VERSION</code>
+          <p class="buttons"><button id="fetch" class="primary" disabled="${!frame.mayOperate()}">Fetch and plan</button>
+            <span class="faint">The download can take minutes. You then review the plan before you apply it.</span></p>
+        </form>
+      @endif
+      @template.part.actions(frame = frame, actions = List.of(new Action("Check for releases", "ask the product's source for newer releases", "rota releases check " + cluster.getName(), path + "/check", Action.Kind.DIRECT, "")))
+    </section>
+  @endif
   <section class="card">
     <h2>Plan an upgrade</h2>
     @if(!cluster.getActiveRollout().isEmpty())
@@ -84,9 +118,31 @@
       <section class="card">
         @template.part.actions(frame = frame, actions = List.of(new Action("Plan a restart", "restart the nodes without changing their release", "rota restart " + cluster.getName(), path + "/restart", Action.Kind.DIRECT, ""),
             new Action("Plan a reconfiguration", "activate the files that were edited on the nodes", "rota reconfigure " + cluster.getName(), path + "/reconfigure", Action.Kind.DIRECT, "")))
+        @if(offers.backup())
+          @template.part.actions(frame = frame, actions = List.of(new Action("Plan a backup", "take the recipe's backup on every node", "rota backup " + cluster.getName(), path + "/backup", Action.Kind.DIRECT, "")))
+        @endif
       </section>
     @endif
   </div>
+  @if(offers.reload() && cluster.getActiveRollout().isEmpty())
+    <form class="card" method="post" action="${path}/reload" data-command="rota reload ${cluster.getName()}">
+      <h2>Reload modules without a restart</h2>
+      <input type="hidden" name="csrf" value="${frame.csrf()}">
+      <div class="fields">
+        <label>Modules, separated by commas <input name="modules" placeholder="All that have changed" data-option></label>
+        <label>New files
+          <select name="from" data-option>
+            <option value="">Those on the nodes</option>
+            @for(var version : Lists.reverse(releases))
+              <option>${version}</option>
+            @endfor
+          </select>
+        </label>
+      </div>
+      <code class="command">rota reload ${cluster.getName()}</code>
+      <p class="buttons"><button id="plan-reload" disabled="${!frame.mayOperate()}">Plan a reload</button></p>
+    </form>
+  @endif
   <div id="plans" data-live>
     @if(!plans.isEmpty())
       <section class="card">

@@ -37,7 +37,9 @@
   </section>
   <section id="clusters" class="card" data-live>
     <h2>Clusters</h2>
-    @if(status.getClustersCount() == 0)
+    @if(status.getClustersCount() == 0 && frame.limited())
+      <p>None of the clusters on which you have rights exists.</p>
+    @elseif(status.getClustersCount() == 0)
       <p>There is no cluster yet. To join the first node, run this, then run the line that it prints on the node:</p>
       <code class="command">rota tokens create --cluster NAME</code>
     @else
@@ -74,7 +76,7 @@
     @endif
   </div>
   <div id="pause" data-live>
-    @if(!status.hasStandstill())
+    @if(!status.hasStandstill() && !frame.limited())
       <form class="card" method="post" action="/pause-all">
         <h2>Pause all rollouts</h2>
         <input type="hidden" name="csrf" value="${frame.csrf()}">

@@ -1,6 +1,7 @@
 @import static dev.rota.coordinator.web.view.Formats.*
 @param String message
 @param boolean denied
+@param String provider
 <!doctype html>
 <html lang="en">
 <head>
@@ -12,7 +13,10 @@
   <section class="card">
     <h2 id="signed-out">${sentence(message)}</h2>
     @if(denied)
-      <p>To sign in, run this command and open the link that it prints:</p>
+      @if(!provider.isEmpty())
+        <p class="buttons"><a id="provider" class="button primary" href="${provider}">Sign in with your account</a></p>
+      @endif
+      <p>To sign in${provider.isEmpty() ? "" : " with a certificate"}, run this command and open the link that it prints:</p>
       <code class="command">rota console</code>
     @else
       <p>Go back and try again.</p>

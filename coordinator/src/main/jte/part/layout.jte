@@ -19,6 +19,7 @@
   <nav aria-label="Sections">
     <a href="/" aria-current="${frame.current("/")}">Overview</a>
     <a href="/calendar" aria-current="${frame.current("/calendar")}">Calendar</a>
+    <a href="/scripts" aria-current="${frame.current("/scripts")}">Scripts</a>
     <a href="/releases" aria-current="${frame.current("/releases")}">Releases</a>
     <a href="/history" aria-current="${frame.current("/history")}">History</a>
     <a href="/audit" aria-current="${frame.current("/audit")}">Audit log</a>

@@ -6,5 +6,7 @@
 @param Standstill pause
 <div class="card edge bad">
   <p>${pause.getBy()} paused all rollouts: ${pause.getReason()}</p>
-  @template.part.actions(frame = frame, actions = List.of(new Action("Resume all", "let all rollouts continue", "rota hold --release", "/resume-all", Action.Kind.DIRECT, "")))
+  @if(!frame.limited())
+    @template.part.actions(frame = frame, actions = List.of(new Action("Resume all", "let all rollouts continue", "rota hold --release", "/resume-all", Action.Kind.DIRECT, "")))
+  @endif
 </div>

@@ -252,6 +252,14 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("org.eclipse.jetty..");
 
+    @ArchTest
+    static final ArchRule onlyScriptPagesUseTheCommandLine = noClasses()
+            .that()
+            .doNotHaveSimpleName("ScriptPages")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.rota.cli..");
+
     /** The server is wired in {@code app}. */
     @ArchTest
     static final ArchRule onlyTheTransportUsesGrpc = noClasses()

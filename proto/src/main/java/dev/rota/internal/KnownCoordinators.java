@@ -16,7 +16,9 @@ public final class KnownCoordinators {
     public static final Metadata.Key<String> HEADER =
             Metadata.Key.of("rota-coordinators", Metadata.ASCII_STRING_MARSHALLER);
 
-    private static final String FILE = "learned-coordinators";
+    /** Where the learned addresses are kept. */
+    public static final String FILE = "learned-coordinators";
+
     private static final int MAX_LEARNED = 16;
     private static final Pattern ADDRESS =
             Pattern.compile("(?:[A-Za-z0-9._-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}]):(\\d{1,5})");

@@ -7,6 +7,7 @@ import dev.rota.agent.action.compose.ProjectSetup;
 import dev.rota.agent.action.configuration.ConfigurationPaths;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.internal.KnownCoordinators;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -41,6 +42,7 @@ public final class NodeSetup {
         paths.addAll(List.of(
                 places.testAccount(),
                 places.role(),
+                places.data().resolve(KnownCoordinators.FILE),
                 places.data().resolve("discovered-" + context.recipe().name() + ".properties")));
         paths.addAll(ConfigurationPaths.of(context, deadline));
         Path stateDirectory = Path.of(context.values().text("${state.dir}"));

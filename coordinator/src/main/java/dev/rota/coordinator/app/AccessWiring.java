@@ -55,7 +55,7 @@ record AccessWiring(List<BindableService> services, RevocationGuard guard) {
             PeerWiring.repeat(PeerWiring.thread(resources), sharing::fetchIfMissing, 1);
         }
 
-        RequestGate gate = new RequestGate(c.reads(), c.members(), executor);
+        RequestGate gate = new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), executor);
         Issuer issuer = new Issuer(store, c.members(), clock);
         CoordinatorAdmission coordinators = new CoordinatorAdmission(c.members(), c.memberChanges(), host);
         c.onTick(new CoordinatorPromotion(records, c.members(), c.memberChanges())::poll);

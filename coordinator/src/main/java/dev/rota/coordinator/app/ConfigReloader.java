@@ -11,6 +11,7 @@ import dev.rota.coordinator.port.notification.NotificationStore;
 import dev.rota.coordinator.port.notification.NotificationTransport;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.web.oidc.IdentityProvider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,8 +28,14 @@ final class ConfigReloader {
     private final CoordinatorConfig started;
     private final Coordinator coordinator;
     private final NotificationTransport messenger;
+    private final IdentityProvider provider;
 
-    ConfigReloader(CoordinatorConfig started, Coordinator coordinator, NotificationTransport messenger) {
+    ConfigReloader(
+            CoordinatorConfig started,
+            Coordinator coordinator,
+            NotificationTransport messenger,
+            IdentityProvider provider) {
+        this.provider = provider;
         this.started = started;
         this.coordinator = coordinator;
         this.messenger = messenger;
@@ -61,13 +68,15 @@ final class ConfigReloader {
                         next.recipes(),
                         new ExternalMonitoring(checks, next.checks(), next.commands(), next.review()),
                         next.releases(),
-                        next.copies()))
+                        next.copies(),
+                        next.owners()))
                 .join();
         if (!objections.isEmpty()) {
             String reasons = String.join(". Also, ", objections);
             LOG.error("the configuration was not reloaded, and the previous one stays in force: {}", reasons);
             return "the last reload changed nothing: " + reasons;
         }
+        provider.configure(next.oidc());
         coordinator.clocks().limit(next.clockSkew());
         coordinator.members().settings(next.shared());
         coordinator.notifications().reconfigure(next.notifications(), messenger, store);

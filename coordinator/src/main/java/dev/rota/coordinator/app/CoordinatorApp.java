@@ -34,6 +34,7 @@ import dev.rota.coordinator.runtime.review.ReviewCommands;
 import dev.rota.coordinator.security.VerifiedCertificateCache;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.OperatorWiring;
+import dev.rota.coordinator.service.ReleaseSourceService;
 import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.console.ConsoleQueries;
 import dev.rota.coordinator.service.console.SessionService;
@@ -42,6 +43,7 @@ import dev.rota.coordinator.service.review.ReviewService;
 import dev.rota.coordinator.service.validation.ReleaseCheck;
 import dev.rota.coordinator.web.ConsoleServices;
 import dev.rota.coordinator.web.ReportRenderer;
+import dev.rota.coordinator.web.oidc.IdentityProvider;
 import io.grpc.BindableService;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -123,7 +125,12 @@ public final class CoordinatorApp implements AutoCloseable {
         coordinator.members().settings(config.shared());
         coordinator
                 .config()
-                .use(coordinator.config().settings().with(config.releases()).with(config.copies()));
+                .use(coordinator
+                        .config()
+                        .settings()
+                        .with(config.releases())
+                        .with(config.copies())
+                        .with(config.owners()));
         coordinator
                 .notifications()
                 .announceApprovals(new ApprovalPolicy(coordinator.stateReader(), coordinator.config())::required);
@@ -161,15 +168,17 @@ public final class CoordinatorApp implements AutoCloseable {
         AccessWiring access = AccessWiring.start(config, coordinator, peers.clients(), addresses, watchers, resources);
         List<BindableService> services = new ArrayList<>(access.services());
         services.addAll(List.of(agentLink, operators, OperatorServices.inventory(api.inventory()), peers.service()));
-        ConsoleServices shared = shared(coordinator, api, audit, peers, watchers);
+        ReleaseSources published = new PublishedReleases(
+                artifacts, DataLayout.downloads(config.data()), ReleaseCheck::problem, System.getenv(), clock);
+        ReleaseSourceService sources = OperatorWiring.sources(
+                coordinator,
+                coordinator.startReleases(published, catalogue, peers::notes, operations, watchers),
+                watchers);
+        IdentityProvider provider = new IdentityProvider(config.oidc());
+        ConsoleServices shared = shared(coordinator, api, sources, provider, audit, peers, watchers);
         services.add(OperatorServices.reviews(shared.reviews()));
         services.add(OperatorServices.rehearsals(shared.rehearsals()));
-        ReleaseSources sources = new PublishedReleases(
-                artifacts, DataLayout.downloads(config.data()), ReleaseCheck::problem, System.getenv(), clock);
-        services.add(OperatorServices.sources(OperatorWiring.sources(
-                coordinator,
-                coordinator.startReleases(sources, catalogue, peers::notes, operations, watchers),
-                watchers)));
+        services.add(OperatorServices.sources(sources));
         services.addAll(audit.start(peers.clients()::channel, shared.audit(), shared.approvals(), resources));
         Optional<ConsoleServer> console = config.web().isEmpty()
                 ? Optional.empty()
@@ -188,7 +197,8 @@ public final class CoordinatorApp implements AutoCloseable {
         // Closed before the server: it ends the streams the server would wait for.
         resources.add(agentLink);
         MetricsWiring.start(config, coordinator, console, resources);
-        return new CoordinatorApp(resources, server, new ConfigReloader(config, coordinator, messenger), console);
+        return new CoordinatorApp(
+                resources, server, new ConfigReloader(config, coordinator, messenger, provider), console);
     }
 
     private static Thread watcher(Runnable task) {
@@ -216,8 +226,14 @@ public final class CoordinatorApp implements AutoCloseable {
 
     /** The services that gRPC and the console both call. */
     private static ConsoleServices shared(
-            Coordinator c, OperatorApi api, AuditWiring audit, PeerWiring peers, Executor executor) {
-        RequestGate gate = new RequestGate(c.reads(), c.members(), executor);
+            Coordinator c,
+            OperatorApi api,
+            ReleaseSourceService sources,
+            IdentityProvider provider,
+            AuditWiring audit,
+            PeerWiring peers,
+            Executor executor) {
+        RequestGate gate = new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), executor);
         StateReader state = c.stateReader();
         ReviewCommands reviews =
                 new ReviewCommands(state, c.config(), c.revisions(), c.agents(), peers::notes, c.proposer());
@@ -226,9 +242,11 @@ public final class CoordinatorApp implements AutoCloseable {
                 audit.approvals(gate, api.plans()),
                 new ReviewService(gate, state, c.members(), reviews, c.clock()),
                 new RehearsalService(gate, state, c.rehearsals()),
+                sources,
                 audit.service(gate),
                 new ConsoleQueries(gate, state, c.config(), peers.catalogue(), c.clock()),
                 new SessionService(gate, state, c.proposer(), c.members(), c.clock()),
+                provider,
                 audit.trail(),
                 c.members(),
                 c.clock());

@@ -6,6 +6,7 @@ import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.security.Authority;
 import dev.rota.coordinator.security.Credentials;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.security.RoleGrant;
 import dev.rota.enrollment.IdentityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,6 +123,12 @@ final class IssueCommand implements Runnable {
         @Option(names = "--role", required = true, paramLabel = "ROLE", description = "viewer, operator or admin.")
         private String role;
 
+        @Option(
+                names = "--cluster",
+                paramLabel = "NAME",
+                description = "Limit the role to this cluster. Repeatable. Default: all clusters.")
+        private List<String> clusters = List.of();
+
         @Mixin
         private Places places;
 
@@ -140,9 +147,10 @@ final class IssueCommand implements Runnable {
                                     + Arrays.stream(Role.values())
                                             .map(Role::label)
                                             .collect(Collectors.joining(", "))));
+            RoleGrant grant = RoleGrant.of(granted, clusters);
             int code = places.write(
-                    places.authority().issueOperator(name, granted),
-                    "operator " + name + " (" + granted.label() + ")",
+                    places.authority().issueOperator(name, grant),
+                    "operator " + name + " (" + grant.label() + ")",
                     spec);
             places.listCoordinators();
             return code;

@@ -68,6 +68,9 @@ public final class FeatureLevel {
     /** The first level that stores the operation {@code backup}, and the steps that copy backups. */
     public static final int BACKUPS = 10;
 
+    /** The first level whose coordinators admit roles that are limited to clusters, and people from an identity provider. */
+    public static final int TEAMS = 10;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = COMMANDS;
 

@@ -54,6 +54,7 @@ final class ConfigReader {
                 "notifications",
                 "review",
                 "web",
+                "oidc",
                 "metrics",
                 "releases",
                 "policies",
@@ -82,6 +83,7 @@ final class ConfigReader {
                 .map(list -> new NotificationsReader(this::path, inventory).read(list))
                 .orElse(List.of());
         Optional<CoordinatorConfig.Web> web = map.get("web").map(node -> web(node.map(), tls));
+        Optional<ProviderSettings> oidc = map.get("oidc").map(node -> new ProviderReader(this::path).read(node.map()));
         Optional<Listen> metrics = map.get("metrics").map(node -> metrics(node.map()));
         ReleaseSettings releases = new ReleasesReader(this::path, recipes).read(map);
         CopyPolicy.Table copies = CopiesReader.read(map);
@@ -103,6 +105,7 @@ final class ConfigReader {
                 notifications,
                 review,
                 web,
+                oidc,
                 metrics,
                 releases,
                 copies,

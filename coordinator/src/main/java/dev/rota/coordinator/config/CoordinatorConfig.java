@@ -2,6 +2,7 @@ package dev.rota.coordinator.config;
 
 import dev.rota.contract.Recipes;
 import dev.rota.contract.yaml.ConfigException;
+import dev.rota.coordinator.domain.access.CertificateOwners;
 import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.review.ReviewRule;
@@ -39,6 +40,7 @@ import java.util.regex.Pattern;
  * @param notifications the notification targets
  * @param review when clusters require a review of release notes unless they say otherwise
  * @param web the console; empty if it is not served
+ * @param oidc the console's identity provider; empty if it has none
  * @param metrics where metrics and health are served; empty if they are not
  * @param copies where the clusters' backups are copied to
  * @param file the file that this was read from
@@ -61,6 +63,7 @@ public record CoordinatorConfig(
         List<NotificationTarget> notifications,
         ReviewRule review,
         Optional<Web> web,
+        Optional<ProviderSettings> oidc,
         Optional<Listen> metrics,
         ReleaseSettings releases,
         CopyPolicy.Table copies,
@@ -133,5 +136,10 @@ public record CoordinatorConfig(
      */
     public static CoordinatorConfig load(Path file) {
         return new ConfigReader(file).read();
+    }
+
+    /** Whose certificates and accounts belong together. */
+    public CertificateOwners owners() {
+        return oidc.map(ProviderSettings::owners).orElse(CertificateOwners.NONE);
     }
 }

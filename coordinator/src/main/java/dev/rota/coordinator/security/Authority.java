@@ -100,7 +100,16 @@ public final class Authority {
 
     /** Issues the certificate of an operator. */
     public Credentials issueOperator(String name, Role role) throws IOException {
-        return issue(new Identity.Operator(name, role), List.of(), clientEnd(), KeyPurposeId.id_kp_clientAuth);
+        return issueOperator(name, RoleGrant.of(role, List.of()));
+    }
+
+    /** The same with a role that may be limited to clusters. */
+    public Credentials issueOperator(String name, RoleGrant grant) throws IOException {
+        return issue(
+                new Identity.Operator(Names.require("operator", name), grant),
+                List.of(),
+                clientEnd(),
+                KeyPurposeId.id_kp_clientAuth);
     }
 
     /** Issues a client certificate for a key that its holder generated, valid for {@link #CLIENT_VALIDITY}. Returns it as PEM. */

@@ -2,6 +2,7 @@ package dev.rota.coordinator.security;
 
 import dev.rota.coordinator.domain.access.KnownCertificate;
 import dev.rota.coordinator.domain.access.Principal;
+import dev.rota.coordinator.domain.access.ProviderNames;
 import dev.rota.enrollment.RotaCertificates;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -34,19 +35,30 @@ public sealed interface Identity {
     }
 
     /** A human or automated operator. */
-    record Operator(String name, Role role) implements Identity {
+    record Operator(String name, RoleGrant grant) implements Identity {
         public Operator {
-            Names.require("operator", name);
+            if (!ProviderNames.valid(name)) {
+                Names.require("operator", name);
+            }
+        }
+
+        /** An operator whose role applies in all clusters. */
+        public Operator(String name, Role role) {
+            this(name, RoleGrant.of(role, List.of()));
+        }
+
+        public Role role() {
+            return grant.role();
         }
 
         @Override
         public String uri() {
-            return "rota://operator/" + name + "?role=" + role.label();
+            return "rota://operator/" + name + "?role=" + grant.label();
         }
 
         @Override
         public String toString() {
-            return "operator " + name + " (" + role.label() + ")";
+            return "operator " + name + " (" + grant.label() + ")";
         }
     }
 
@@ -79,9 +91,9 @@ public sealed interface Identity {
                 : new Principal(Principal.Kind.COORDINATOR, ((Coordinator) this).name());
     }
 
-    /** An operator's role as a word; empty for others. */
+    /** The label of an operator's grant; empty for others. */
     default String roleLabel() {
-        return this instanceof Operator operator ? operator.role().label() : "";
+        return this instanceof Operator operator ? operator.grant().label() : "";
     }
 
     /** What the journal keeps of a certificate with this identity. */
@@ -102,7 +114,7 @@ public sealed interface Identity {
         }
         String kind = m.group("kind");
         String name = m.group("name");
-        Optional<Role> role = Optional.ofNullable(m.group("role")).flatMap(Role::of);
+        Optional<RoleGrant> role = Optional.ofNullable(m.group("role")).flatMap(RoleGrant::parse);
         if (kind.equals("operator")) {
             return role.map(r -> new Operator(name, r));
         }
@@ -134,7 +146,7 @@ public sealed interface Identity {
         // GeneralName.uniformResourceIdentifier, RFC 5280 4.2.1.6
         private static final int URI_TYPE = 6;
         private static final Pattern FORM = Pattern.compile(
-                "rota://(?<kind>agent|operator|coordinator)/(?<name>" + Names.PATTERN + ")(\\?role=(?<role>[a-z]+))?");
+                "rota://(?<kind>agent|operator|coordinator)/(?<name>" + Names.PATTERN + ")(\\?role=(?<role>.+))?");
 
         private Uris() {}
     }

@@ -37,33 +37,43 @@ public final class BackupService {
 
     /** Asks the agents of a node, a cluster or all clusters. */
     public CompletableFuture<BackupList> list(Identity caller, ListBackupsRequest q) {
-        return gate.call(caller, Role.VIEWER, by -> {
-            String subject = q.getSubject();
-            Map<String, String> clusterOf = new LinkedHashMap<>();
-            for (Inventory.Cluster c : config.inventory().clusters()) {
-                for (String node : c.nodeNames()) {
-                    if (subject.isEmpty() || subject.equals(c.name()) || subject.equals(node)) {
-                        clusterOf.put(node, c.name());
+        return gate.call(
+                caller,
+                Role.VIEWER,
+                rights -> {
+                    if (!q.getSubject().isEmpty()) {
+                        rights.nodeOrCluster(q.getSubject());
                     }
-                }
-            }
-            if (clusterOf.isEmpty() && !subject.isEmpty()) {
-                throw new Refusal(
-                        Refusal.Kind.NOT_FOUND, RefusalCode.NO_NODE, "there is no node or cluster '" + subject + "'");
-            }
-            CompletableFuture<SortedMap<String, dev.rota.wire.agent.v1.BackupList>> lists =
-                    CompletableFuture.completedFuture(new TreeMap<>());
-            for (String cluster : Set.copyOf(clusterOf.values())) {
-                List<String> nodes = clusterOf.keySet().stream()
-                        .filter(node -> cluster.equals(clusterOf.get(node)))
-                        .toList();
-                lists = lists.thenCombine(copies.list(cluster, nodes), (all, more) -> {
-                    all.putAll(more);
-                    return all;
+                },
+                by -> {
+                    String subject = q.getSubject();
+                    Map<String, String> clusterOf = new LinkedHashMap<>();
+                    for (Inventory.Cluster c : gate.rights(caller).clusters()) {
+                        for (String node : c.nodeNames()) {
+                            if (subject.isEmpty() || subject.equals(c.name()) || subject.equals(node)) {
+                                clusterOf.put(node, c.name());
+                            }
+                        }
+                    }
+                    if (clusterOf.isEmpty() && !subject.isEmpty()) {
+                        throw new Refusal(
+                                Refusal.Kind.NOT_FOUND,
+                                RefusalCode.NO_NODE,
+                                "there is no node or cluster '" + subject + "'");
+                    }
+                    CompletableFuture<SortedMap<String, dev.rota.wire.agent.v1.BackupList>> lists =
+                            CompletableFuture.completedFuture(new TreeMap<>());
+                    for (String cluster : Set.copyOf(clusterOf.values())) {
+                        List<String> nodes = clusterOf.keySet().stream()
+                                .filter(node -> cluster.equals(clusterOf.get(node)))
+                                .toList();
+                        lists = lists.thenCombine(copies.list(cluster, nodes), (all, more) -> {
+                            all.putAll(more);
+                            return all;
+                        });
+                    }
+                    return gate.respond(lists, all -> view(clusterOf, all));
                 });
-            }
-            return gate.respond(lists, all -> view(clusterOf, all));
-        });
     }
 
     private BackupList view(Map<String, String> clusterOf, SortedMap<String, dev.rota.wire.agent.v1.BackupList> lists) {

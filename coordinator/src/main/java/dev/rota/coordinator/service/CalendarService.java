@@ -13,6 +13,9 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.CalendarRequests;
+import dev.rota.coordinator.service.rights.ClusterRights;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
+import dev.rota.coordinator.service.rights.ResponseFilter;
 import dev.rota.coordinator.service.view.CalendarViews;
 import dev.rota.coordinator.service.view.WindowPreviews;
 import dev.rota.wire.operator.v1.AddFreezeRequest;
@@ -66,9 +69,13 @@ public final class CalendarService {
     }
 
     public CompletableFuture<dev.rota.wire.operator.v1.Window> addWindow(Identity caller, AddWindowRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, Requirement.NONE, by -> {
             requestId(q.getRequestId());
+            gate.require(
+                    caller,
+                    rights -> rights.calendarEntry(q.getWindow().getScope().getClustersList()));
             Window window = asked(by).window(q.getWindow());
+            gate.require(caller, rights -> rights.windowName(window.name()));
             return gate.respond(changes.add(q.getRequestId(), window, q.getReplace()), this::view);
         });
     }
@@ -76,7 +83,7 @@ public final class CalendarService {
     /** Removes a window that no rollout or run needs. */
     public CompletableFuture<dev.rota.wire.operator.v1.Window> removeWindow(
             Identity caller, RemoveFromCalendarRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.windowName(q.getName()), by -> {
             requestId(q.getRequestId());
             String name = CalendarRequests.name("window", q.getName());
             return gate.respond(
@@ -94,15 +101,19 @@ public final class CalendarService {
 
     /** Adds or replaces a freeze. */
     public CompletableFuture<Freeze> addFreeze(Identity caller, AddFreezeRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, Requirement.NONE, by -> {
             requestId(q.getRequestId());
+            gate.require(
+                    caller,
+                    rights -> rights.calendarEntry(q.getFreeze().getScope().getClustersList()));
             var freeze = asked(by).freeze(q.getFreeze());
+            gate.require(caller, rights -> rights.freezeName(freeze.name()));
             return gate.respond(changes.add(q.getRequestId(), freeze, q.getReplace()), CalendarViews::freeze);
         });
     }
 
     public CompletableFuture<Freeze> removeFreeze(Identity caller, RemoveFromCalendarRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.freezeName(q.getName()), by -> {
             requestId(q.getRequestId());
             String name = CalendarRequests.name("freeze", q.getName());
             return gate.respond(
@@ -135,10 +146,12 @@ public final class CalendarService {
     public CompletableFuture<Calendar> calendar(Identity caller, GetCalendarRequest q) {
         return gate.read(
                 caller,
-                () -> CalendarViews.calendar(
-                        state.get().calendar(),
-                        clock.now(),
-                        count("openings", q.getOpenings(), OPENINGS, MAX_OPENINGS)));
+                Requirement.NONE,
+                () -> new ResponseFilter(gate.rights(caller))
+                        .calendar(CalendarViews.calendar(
+                                state.get().calendar(),
+                                clock.now(),
+                                count("openings", q.getOpenings(), OPENINGS, MAX_OPENINGS))));
     }
 
     private static int count(String what, int asked, int unsaid, int most) throws Refusal {
@@ -150,24 +163,34 @@ public final class CalendarService {
 
     /** Lists the next openings of stored windows or of a draft. */
     public CompletableFuture<WindowPreview> preview(Identity caller, PreviewWindowsRequest q) {
-        return gate.read(caller, () -> {
-            int count = count("openings", q.getCount(), PREVIEWED, MAX_PREVIEWED);
-            Optional<String> cluster = q.getCluster().isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(config.cluster(q.getCluster()).name());
-            Instant now = clock.now();
-            dev.rota.coordinator.domain.calendar.Calendar calendar = state.get().calendar();
-            if (q.hasDraft()) {
-                if (!q.getName().isEmpty()) {
-                    throw usage("preview either a new window or an existing one, not both");
-                }
-                Window draft = draft(q);
-                SortedMap<String, Window> windows = new TreeMap<>(calendar.windows());
-                windows.put(draft.name(), draft);
-                return previews.of(calendar.withWindows(windows), List.of(draft), cluster, count, now);
-            }
-            return previews.of(calendar, chosen(calendar, q.getName(), cluster), cluster, count, now);
-        });
+        return gate.read(
+                caller,
+                rights -> {
+                    rights.clusterIfNamed(q.getCluster());
+                    for (String cluster : q.getDraft().getScope().getClustersList()) {
+                        rights.cluster(cluster);
+                    }
+                },
+                () -> {
+                    int count = count("openings", q.getCount(), PREVIEWED, MAX_PREVIEWED);
+                    Optional<String> cluster = q.getCluster().isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(config.cluster(q.getCluster()).name());
+                    Instant now = clock.now();
+                    ClusterRights visible = gate.rights(caller);
+                    dev.rota.coordinator.domain.calendar.Calendar calendar =
+                            visible.visible(state.get().calendar());
+                    if (q.hasDraft()) {
+                        if (!q.getName().isEmpty()) {
+                            throw usage("preview either a new window or an existing one, not both");
+                        }
+                        Window draft = draft(q);
+                        SortedMap<String, Window> windows = new TreeMap<>(calendar.windows());
+                        windows.put(draft.name(), draft);
+                        return previews.of(calendar.withWindows(windows), List.of(draft), cluster, visible, count, now);
+                    }
+                    return previews.of(calendar, chosen(calendar, q.getName(), cluster), cluster, visible, count, now);
+                });
     }
 
     private Window draft(PreviewWindowsRequest q) throws Refusal {

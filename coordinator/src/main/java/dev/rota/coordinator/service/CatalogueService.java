@@ -48,49 +48,62 @@ public final class CatalogueService {
 
     /** Opens the upload of a release. */
     public Upload<AddReleaseRequest, dev.rota.wire.operator.v1.Release> add(Identity caller) throws Refusal {
-        String by = RequestGate.authorize(caller, Role.OPERATOR);
+        String by = RequestGate.requireRole(caller, Role.OPERATOR);
         gate.requireLeader();
         return new ReleaseUpload(gate, artifacts, catalogue, recipes.get(), clock.now(), caller, by);
     }
 
     /** Opens the upload of release notes. */
     public Upload<ImportNotesRequest, NotesImport> importNotes(Identity caller) throws Refusal {
-        RequestGate.authorize(caller, Role.OPERATOR);
+        RequestGate.requireRole(caller, Role.OPERATOR);
         gate.requireLeader();
-        return new NotesUpload(gate, artifacts, catalogue, recipes.get());
+        return new NotesUpload(gate, caller, artifacts, catalogue, recipes.get());
     }
 
     /** Lists the releases and notes of one product or of all. */
     public CompletableFuture<ReleaseList> list(Identity caller, ListReleasesRequest q) {
-        return gate.read(caller, () -> {
-            if (!q.getProduct().isEmpty()) {
-                Requests.product(recipes.get(), q.getProduct());
-            }
-            ReleaseList.Builder b = ReleaseList.newBuilder();
-            Stream<String> products = q.getProduct().isEmpty()
-                    ? Stream.concat(
-                            recipes.get().all().stream().map(Recipe::name),
-                            catalogue.products().filter(ComposeProducts::isApplication))
-                    : Stream.of(q.getProduct());
-            for (String product : products.distinct().sorted().toList()) {
-                NoteIndex notes = catalogue.index(product);
-                catalogue.releases(product).forEach(r -> b.addReleases(ReleaseViews.row(r, notes)));
-                if (!notes.refs().isEmpty()) {
-                    b.addNotes(ReleaseViews.notes(product, notes));
-                }
-            }
-            return b.build();
-        });
+        return gate.read(
+                caller,
+                rights -> {
+                    if (!q.getProduct().isEmpty()) {
+                        rights.readProduct(q.getProduct());
+                    }
+                },
+                () -> {
+                    if (!q.getProduct().isEmpty()) {
+                        Requests.product(recipes.get(), q.getProduct());
+                    }
+                    ReleaseList.Builder b = ReleaseList.newBuilder();
+                    Stream<String> products = q.getProduct().isEmpty()
+                            ? Stream.concat(
+                                    recipes.get().all().stream().map(Recipe::name),
+                                    catalogue.products().filter(ComposeProducts::isApplication))
+                            : Stream.of(q.getProduct());
+                    for (String product : products.filter(gate.rights(caller)::seesProduct)
+                            .distinct()
+                            .sorted()
+                            .toList()) {
+                        NoteIndex notes = catalogue.index(product);
+                        catalogue.releases(product).forEach(r -> b.addReleases(ReleaseViews.row(r, notes)));
+                        if (!notes.refs().isEmpty()) {
+                            b.addNotes(ReleaseViews.notes(product, notes));
+                        }
+                    }
+                    return b.build();
+                });
     }
 
     /** Shows a release with its notes. */
     public CompletableFuture<dev.rota.wire.operator.v1.Release> get(Identity caller, GetReleaseRequest q) {
-        return gate.read(caller, () -> view(catalogue.release(q.getProduct(), Requests.version(q.getVersion()))));
+        return gate.read(
+                caller,
+                rights -> rights.readProduct(q.getProduct()),
+                () -> view(catalogue.release(q.getProduct(), Requests.version(q.getVersion()))));
     }
 
     /** Excludes a release from new plans. */
     public CompletableFuture<dev.rota.wire.operator.v1.Release> withdraw(Identity caller, WithdrawReleaseRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.changeProduct(q.getProduct()), by -> {
             Requests.requestId(q.getRequestId());
             Requests.text("a reason", q.getReason(), Requests.MAX_TEXT);
             if (q.getReason().isBlank()) {
@@ -110,7 +123,7 @@ public final class CatalogueService {
 
     /** Removes a release that nothing needs. */
     public CompletableFuture<RemovedRelease> remove(Identity caller, RemoveReleaseRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.changeProduct(q.getProduct()), by -> {
             Requests.requestId(q.getRequestId());
             Version version = Requests.version(q.getVersion());
             return gate.respond(

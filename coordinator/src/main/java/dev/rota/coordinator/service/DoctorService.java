@@ -25,6 +25,7 @@ import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.rights.ClusterRights;
 import dev.rota.coordinator.service.view.CoordinatorViews;
 import dev.rota.coordinator.service.view.RolloutViews;
 import dev.rota.coordinator.service.view.StatusViews;
@@ -109,12 +110,28 @@ public final class DoctorService {
 
     /** Lists the problems of one cluster or of the installation. The longer the caller waits, the longer checks may take. */
     public CompletableFuture<Diagnosis> diagnose(Identity caller, DiagnoseRequest q, Duration callerWaits) {
-        return gate.read(caller, q::getCluster).thenCompose(cluster -> examine(cluster, callerWaits));
+        return gate.read(caller, rights -> rights.clusterIfNamed(q.getCluster()), () -> subjects(caller, q))
+                .thenCompose(subjects -> {
+                    CompletableFuture<Diagnosis> all =
+                            CompletableFuture.completedFuture(Diagnosis.getDefaultInstance());
+                    for (String cluster : subjects) {
+                        all = all.thenCombine(
+                                examine(cluster, callerWaits),
+                                (a, b) -> a.toBuilder().mergeFrom(b).build());
+                    }
+                    return all;
+                });
     }
 
     /** Lists the problems without querying the nodes, for pages that refresh automatically. */
     public CompletableFuture<Diagnosis> knownProblems(Identity caller, DiagnoseRequest q) {
-        return gate.read(caller, () -> diagnose(q.getCluster()));
+        return gate.read(caller, rights -> rights.clusterIfNamed(q.getCluster()), () -> {
+            Diagnosis.Builder all = Diagnosis.newBuilder();
+            for (String cluster : subjects(caller, q)) {
+                all.mergeFrom(diagnose(cluster));
+            }
+            return all.build();
+        });
     }
 
     private List<Inventory.Cluster> clusters(String name) throws Refusal {
@@ -174,7 +191,7 @@ public final class DoctorService {
 
     /** Starts a repair, or records a manual one. */
     public CompletableFuture<RepairResult> repair(Identity caller, RepairRequest q, Duration callerWaits) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.cluster(q.getCluster()), by -> {
             requestId(q.getRequestId());
             if (q.getIdsCount() > MAX_IDS || q.getIdsList().stream().anyMatch(id -> id.length() > MAX_ID)) {
                 throw usage("expected at most " + MAX_IDS + " problem ids, such as chat-7/n2/drain");
@@ -209,7 +226,7 @@ public final class DoctorService {
 
     /** Records what nodes run now as intended. */
     public CompletableFuture<NodeList> accept(Identity caller, AcceptNodesRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.nodeOrCluster(q.getSubject()), by -> {
             requestId(q.getRequestId());
             if (q.getReason().isBlank() || q.getReason().length() > MAX_REASON) {
                 throw usage("accepting drift requires a reason of 1 to " + MAX_REASON + " characters");
@@ -285,5 +302,13 @@ public final class DoctorService {
                         .setSentence(what)
                         .setAdvice("rota coordinators list")
                         .build());
+    }
+
+    /** An operator of some clusters gets their diagnoses in place of the installation's. */
+    private List<String> subjects(Identity caller, DiagnoseRequest q) {
+        ClusterRights rights = gate.rights(caller);
+        return rights.limited() && q.getCluster().isEmpty()
+                ? rights.clusters().stream().map(Inventory.Cluster::name).toList()
+                : List.of(q.getCluster());
     }
 }

@@ -67,7 +67,7 @@ public final class InventoryService {
     }
 
     public CompletableFuture<TestAccountList> changeTestAccounts(Identity caller, ChangeTestAccountsRequest q) {
-        return gate.call(caller, Role.ADMIN, by -> {
+        return gate.call(caller, Role.ADMIN, rights -> rights.cluster(q.getCluster()), by -> {
             Requests.text("a name", q.getCluster(), Requests.MAX_TEXT);
             gate.requireLeader();
             return gate.respond(accounts.change(config.cluster(q.getCluster()), q.getRemove()), outcomes -> {

@@ -4,6 +4,7 @@ import dev.rota.coordinator.runtime.quorum.MemberChanges;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.Requests;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
 import dev.rota.coordinator.service.view.CoordinatorViews;
 import dev.rota.wire.operator.v1.ChangeCoordinatorRequest;
 import dev.rota.wire.operator.v1.CoordinatorList;
@@ -26,7 +27,7 @@ public final class MembershipService {
 
     /** Lists the members, even without a leader. */
     public CompletableFuture<CoordinatorList> list(Identity caller, ListCoordinatorsRequest q) {
-        return gate.readEvenIfStale(caller, views::list);
+        return gate.readEvenIfStale(caller, Requirement.NONE, views::list);
     }
 
     /** Makes a connected coordinator a voter; admins only. */

@@ -57,14 +57,14 @@ public final class ModuleService {
 
     /** Opens the upload of a module archive. */
     public Upload<UploadModulesRequest, UploadedModules> upload(Identity caller) throws Refusal {
-        RequestGate.authorize(caller, Role.OPERATOR);
+        RequestGate.requireRole(caller, Role.OPERATOR);
         gate.requireLeader();
-        return new ModulesUpload(gate, artifacts, catalogue, config);
+        return new ModulesUpload(gate, caller, artifacts, catalogue, config);
     }
 
     /** Asks the agents of a node or cluster for their modules. */
     public CompletableFuture<NodeModuleList> list(Identity caller, ListModulesRequest q) {
-        return gate.call(caller, Role.VIEWER, by -> {
+        return gate.call(caller, Role.VIEWER, rights -> rights.nodeOrCluster(q.getSubject()), by -> {
             Optional<Inventory.Cluster> ofNode = config.inventory().clusterOf(q.getSubject());
             Inventory.Cluster cluster = ofNode.isPresent()
                     ? ofNode.get()

@@ -6,6 +6,7 @@ import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.service.request.Requests;
 import dev.rota.coordinator.service.validation.ArchiveCheck;
 import dev.rota.wire.operator.v1.ModulesHeader;
@@ -21,11 +22,13 @@ final class ModulesUpload extends ArtifactUpload<UploadModulesRequest, UploadedM
     static final long MAX_BYTES = 64L << 20;
 
     private final RequestGate gate;
+    private final Identity caller;
     private final ClusterConfig config;
 
-    ModulesUpload(RequestGate gate, ArtifactStore store, Catalogue catalogue, ClusterConfig config) {
+    ModulesUpload(RequestGate gate, Identity caller, ArtifactStore store, Catalogue catalogue, ClusterConfig config) {
         super(store, catalogue, "the files were not stored");
         this.gate = gate;
+        this.caller = caller;
         this.config = config;
     }
 
@@ -37,6 +40,7 @@ final class ModulesUpload extends ArtifactUpload<UploadModulesRequest, UploadedM
     @Override
     StoredArtifact begin(UploadModulesRequest message) throws Refusal {
         ModulesHeader h = message.getHeader();
+        gate.require(caller, rights -> rights.cluster(h.getCluster()));
         config.cluster(h.getCluster());
         Requests.text("a file name", h.getFileName(), Requests.MAX_TEXT);
         if (h.getSizeBytes() < 1 || h.getSizeBytes() > MAX_BYTES) {

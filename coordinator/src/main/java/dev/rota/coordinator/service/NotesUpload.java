@@ -10,6 +10,7 @@ import dev.rota.coordinator.notes.text.NoteBytes;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.service.request.NoteRequests;
 import dev.rota.coordinator.service.request.Requests;
 import dev.rota.coordinator.service.stream.Upload;
@@ -35,12 +36,14 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
     private long total;
 
     private final RequestGate gate;
+    private final Identity caller;
     private final ArtifactStore store;
     private final Catalogue catalogue;
     private final Recipes recipes;
 
-    NotesUpload(RequestGate gate, ArtifactStore store, Catalogue catalogue, Recipes recipes) {
+    NotesUpload(RequestGate gate, Identity caller, ArtifactStore store, Catalogue catalogue, Recipes recipes) {
         this.gate = gate;
+        this.caller = caller;
         this.store = store;
         this.catalogue = catalogue;
         this.recipes = recipes;
@@ -65,6 +68,7 @@ final class NotesUpload implements Upload<ImportNotesRequest, NotesImport> {
         if (header != null) {
             throw Requests.usage("the upload contains more than one header");
         }
+        gate.require(caller, rights -> rights.changeProduct(h.getProduct()));
         Requests.requestId(h.getRequestId());
         Requests.product(recipes, h.getProduct());
         header = h;

@@ -48,7 +48,7 @@ public final class OperatorWiring {
         StateReader state = c.stateReader();
         ClusterConfig config = c.config();
         Clock clock = c.clock();
-        RequestGate gate = new RequestGate(c.reads(), c.members(), executor);
+        RequestGate gate = new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), executor);
 
         StateStreams streams = new StateStreams(state, c.reads(), c.members(), c.watchers(), c.handover(), executor);
         CoordinatorViews coordinators = new CoordinatorViews(c.members(), c.journal());
@@ -177,7 +177,7 @@ public final class OperatorWiring {
     /** Builds the service for the components that {@link Coordinator#startReleases} returned. */
     public static ReleaseSourceService sources(Coordinator c, Coordinator.Releases releases, Executor executor) {
         return new ReleaseSourceService(
-                new RequestGate(c.reads(), c.members(), executor),
+                new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), executor),
                 c.config(),
                 c.members(),
                 releases.watches(),

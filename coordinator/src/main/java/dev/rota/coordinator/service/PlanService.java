@@ -94,34 +94,38 @@ public final class PlanService {
                         plan -> view(plan, asked.getDryRun()));
             });
         }
-        return gate.call(caller, asked.getDryRun() ? Role.VIEWER : Role.OPERATOR, by -> {
-            CreatePlanRequest q = withCluster(asked);
-            requestId(q.getRequestId());
-            if (!q.getOverrideNotes().isEmpty() && !q.getDryRun()) {
-                RequestGate.authorize(caller, Role.ADMIN);
-            }
-            PlanRequest given = PlanRequests.read(q);
-            PlanDefaults inherited = InheritedDefaults.of(q, config.defaults(q.getCluster()));
-            PlanRequest request = given.with(inherited.applyTo(given.options()));
-            gate.requireFeatureLevel(request.options());
-            DefaultsPlanner planner = new DefaultsPlanner(operations, inherited);
-            CompletableFuture<Plan> planned = q.getAfterAbort()
-                    ? planner.planAfterAbort(q.getRequestId(), request, by)
-                    : planner.plan(q.getRequestId(), request, by);
-            return gate.respond(
-                    planned.exceptionallyCompose(
-                                    failure -> CompletableFuture.failedFuture(DefaultsViews.named(failure, inherited)))
-                            .exceptionallyCompose(failure -> recovery.refuse(
-                                    failure, q.getCluster(), !q.getRollbackOf().isEmpty())),
-                    plan -> view(plan, q.getDryRun()).toBuilder()
-                            .addAllFromDefaults(DefaultsViews.used(inherited, plan))
-                            .build());
-        });
+        return gate.call(
+                caller, asked.getDryRun() ? Role.VIEWER : Role.OPERATOR, rights -> rights.newPlan(asked), by -> {
+                    CreatePlanRequest q = withCluster(asked);
+                    requestId(q.getRequestId());
+                    if (!q.getOverrideNotes().isEmpty() && !q.getDryRun()) {
+                        RequestGate.requireRole(caller, Role.ADMIN);
+                    }
+                    PlanRequest given = PlanRequests.read(q);
+                    PlanDefaults inherited = InheritedDefaults.of(q, config.defaults(q.getCluster()));
+                    PlanRequest request = given.with(inherited.applyTo(given.options()));
+                    gate.requireFeatureLevel(request.options());
+                    DefaultsPlanner planner = new DefaultsPlanner(operations, inherited);
+                    CompletableFuture<Plan> planned = q.getAfterAbort()
+                            ? planner.planAfterAbort(q.getRequestId(), request, by)
+                            : planner.plan(q.getRequestId(), request, by);
+                    return gate.respond(
+                            planned.exceptionallyCompose(failure ->
+                                            CompletableFuture.failedFuture(DefaultsViews.named(failure, inherited)))
+                                    .exceptionallyCompose(failure -> recovery.refuse(
+                                            failure,
+                                            q.getCluster(),
+                                            !q.getRollbackOf().isEmpty())),
+                            plan -> view(plan, q.getDryRun()).toBuilder()
+                                    .addAllFromDefaults(DefaultsViews.used(inherited, plan))
+                                    .build());
+                });
     }
 
     /** Shows a plan, given its id or a unique prefix. */
     public CompletableFuture<dev.rota.wire.operator.v1.Plan> get(Identity caller, GetPlanRequest q) {
-        return gate.read(caller, () -> view(state.plan(q.getPlanId()), false));
+        return gate.read(
+                caller, rights -> rights.readPlan(q.getPlanId()), () -> view(state.plan(q.getPlanId()), false));
     }
 
     /** Fills in the cluster of a restore request from its node. */

@@ -90,7 +90,7 @@ public final class RecoveryService {
 
     /** Surveys a cluster, and returns its ways out. */
     public CompletableFuture<Recovery> get(Identity caller, GetRecoveryRequest q) {
-        return gate.read(caller, () -> config.cluster(q.getCluster()))
+        return gate.read(caller, rights -> rights.cluster(q.getCluster()), () -> config.cluster(q.getCluster()))
                 .thenCompose(advice::fresh)
                 .thenApply(found -> {
                     Recovery.Builder b = RecoveryViews.of(found).toBuilder();

@@ -45,11 +45,11 @@ public final class ReleaseSourceService {
     }
 
     public CompletableFuture<ReleaseChecks> check(Identity caller, CheckReleasesRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.clusterIfNamed(q.getCluster()), by -> {
             gate.requireLeader();
             members.requireLevel(FeatureLevel.RELEASE_CHECKS, "checking for releases");
             List<Inventory.Cluster> clusters = q.getCluster().isEmpty()
-                    ? config.inventory().clusters().stream()
+                    ? gate.rights(caller).clusters().stream()
                             .filter(c -> !c.recipe().equals(Recipes.SYSTEM))
                             .toList()
                     : List.of(config.cluster(q.getCluster()));
@@ -65,11 +65,12 @@ public final class ReleaseSourceService {
     }
 
     public CompletableFuture<FetchedRelease> fetch(Identity caller, FetchReleaseRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.cluster(q.getCluster()), by -> {
             Optional<Version> wanted =
                     q.getVersion().equals("latest") ? Optional.empty() : Optional.of(Requests.version(q.getVersion()));
             gate.requireLeader();
             Inventory.Cluster cluster = config.cluster(q.getCluster());
+            gate.require(caller, rights -> rights.changeProduct(cluster.recipe()));
             if (cluster.recipe().equals(Recipes.ROTA)) {
                 RequestGate.authorize(caller, Role.ADMIN);
             }

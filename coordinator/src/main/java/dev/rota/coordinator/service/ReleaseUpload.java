@@ -62,6 +62,7 @@ final class ReleaseUpload extends ArtifactUpload<AddReleaseRequest, dev.rota.wir
     }
 
     private void check(ReleaseHeader h) throws Refusal {
+        gate.require(caller, rights -> rights.changeProduct(h.getProduct()));
         Requests.requestId(h.getRequestId());
         Requests.product(recipes, h.getProduct());
         if (h.getProduct().equals(Recipes.ROTA)) {

@@ -3,12 +3,16 @@ package dev.rota.coordinator.service;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.quorum.ReadBarrier;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.rights.ClusterRights;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -17,9 +21,14 @@ import java.util.function.Function;
 public final class RequestGate {
     private final ReadBarrier reads;
     private final CoordinatorMembers members;
+    private final StateReader state;
+    private final ClusterConfig config;
     private final Executor executor;
 
-    public RequestGate(ReadBarrier reads, CoordinatorMembers members, Executor executor) {
+    public RequestGate(
+            ReadBarrier reads, CoordinatorMembers members, StateReader state, ClusterConfig config, Executor executor) {
+        this.state = state;
+        this.config = config;
         this.reads = reads;
         this.members = members;
         this.executor = executor;
@@ -30,8 +39,30 @@ public final class RequestGate {
         T serve(String by) throws Refusal;
     }
 
-    /** Returns the name of the caller, who must be an operator with at least that role. */
+    /** Returns the name of the caller, who must have at least that role in all clusters. */
     public static String authorize(Identity caller, Role required) throws Refusal {
+        String name = requireRole(caller, required);
+        if (caller instanceof Identity.Operator operator && operator.grant().limited()) {
+            throw ClusterRights.denied(operator, "this request affects all clusters");
+        }
+        return name;
+    }
+
+    /** The rights of an operator whose role has been checked. */
+    public ClusterRights rights(Identity caller) {
+        return new ClusterRights((Identity.Operator) caller, state, config.inventory());
+    }
+
+    /** Refuses an operator whose role has been checked, if it is limited to clusters that do not meet the requirement. */
+    public void require(Identity caller, Requirement requirement) throws Refusal {
+        ClusterRights rights = rights(caller);
+        if (rights.limited()) {
+            requirement.check(rights);
+        }
+    }
+
+    /** Checks only the role, and returns the caller's name. The request must also {@link #require} its clusters. */
+    public static String requireRole(Identity caller, Role required) throws Refusal {
         if (caller instanceof Identity.Operator operator && operator.role().includes(required)) {
             return operator.name();
         }
@@ -63,11 +94,18 @@ public final class RequestGate {
         }
     }
 
-    /** Serves a caller who has the role, on the leader; any refusal fails the future. */
+    /** Serves a caller who has the role in all clusters, on the leader; any refusal fails the future. */
     public <T> CompletableFuture<T> call(Identity caller, Role role, Handler<CompletableFuture<T>> handler) {
+        return call(caller, role, rights -> authorize(caller, role), handler);
+    }
+
+    /** The same for a request that is also open to the operators of some clusters. */
+    public <T> CompletableFuture<T> call(
+            Identity caller, Role role, Requirement requirement, Handler<CompletableFuture<T>> handler) {
         try {
-            String by = authorize(caller, role);
+            String by = requireRole(caller, role);
             requireLeader();
+            require(caller, requirement);
             return handler.serve(by);
         } catch (Refusal e) {
             return CompletableFuture.failedFuture(e);
@@ -81,13 +119,29 @@ public final class RequestGate {
 
     /** A linearizable read: it sees everything committed before the call. */
     public <T> CompletableFuture<T> read(Identity caller, Futures.Refusable<T> query) {
-        return call(caller, Role.VIEWER, by -> respond(reads.fresh(), done -> Futures.unchecked(query)));
+        return read(caller, rights -> authorize(caller, Role.VIEWER), query);
+    }
+
+    /** The same for a read that is also open to the operators of some clusters. */
+    public <T> CompletableFuture<T> read(Identity caller, Requirement requirement, Futures.Refusable<T> query) {
+        return call(
+                caller,
+                Role.VIEWER,
+                Requirement.NONE,
+                by -> respond(
+                        reads.fresh(),
+                        done -> Futures.unchecked(() -> {
+                            require(caller, requirement);
+                            return query.get();
+                        })));
     }
 
     /** A read that any member answers while there is no leader to redirect to. {@code view} learns whether a majority confirmed it. */
-    public <T> CompletableFuture<T> readEvenIfStale(Identity caller, Function<Boolean, T> view) {
+    public <T> CompletableFuture<T> readEvenIfStale(
+            Identity caller, Requirement requirement, Function<Boolean, T> view) {
         try {
-            authorize(caller, Role.VIEWER);
+            requireRole(caller, Role.VIEWER);
+            require(caller, requirement);
         } catch (Refusal e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -99,5 +153,10 @@ public final class RequestGate {
                                 ? CompletableFuture.completedFuture(false)
                                 : CompletableFuture.failedFuture(failure)),
                 view);
+    }
+
+    /** Refuses a name that no cluster has. */
+    public void requireCluster(String name) throws Refusal {
+        var unused = config.cluster(name);
     }
 }

@@ -17,6 +17,7 @@ import dev.rota.coordinator.runtime.planning.RolloutCommands;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.Requests;
+import dev.rota.coordinator.service.rights.ClusterRights;
 import dev.rota.coordinator.service.view.LiveRolloutViews;
 import dev.rota.coordinator.service.view.ScheduleViews;
 import dev.rota.wire.operator.v1.AdoptRecipeRequest;
@@ -68,7 +69,7 @@ public final class RolloutService {
 
     /** Starts the rollout of a plan that is not stale. */
     public CompletableFuture<Rollout> apply(Identity caller, ApplyPlanRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.changePlan(q.getPlanId()), by -> {
             requestId(q.getRequestId());
             requireAdminForRota(caller, () -> state.plan(q.getPlanId()));
             return gate.respond(rollouts.apply(q.getRequestId(), q.getPlanId(), by, !q.getNoWait()), this::view);
@@ -77,13 +78,15 @@ public final class RolloutService {
 
     /** Lists rollouts, oldest first. */
     public CompletableFuture<RolloutList> list(Identity caller, ListRolloutsRequest q) {
-        return gate.read(caller, () -> {
+        return gate.read(caller, rights -> rights.clusterIfNamed(q.getCluster()), () -> {
             if (!q.getCluster().isEmpty()) {
                 config.cluster(q.getCluster());
             }
+            ClusterRights visible = gate.rights(caller);
             RolloutList.Builder b = RolloutList.newBuilder();
             state.get().inOrder().stream()
                     .filter(r -> q.getCluster().isEmpty() || r.plan().cluster().equals(q.getCluster()))
+                    .filter(r -> visible.sees(r.plan()))
                     .filter(r -> !q.getActiveOnly() || !r.status().ended())
                     .forEach(r -> b.addRollouts(view(r)));
             return b.build();
@@ -97,12 +100,13 @@ public final class RolloutService {
 
     /** The same without waiting for the adviser, so the answers to a hold are unchecked. */
     public CompletableFuture<Rollout> getAtOnce(Identity caller, GetRolloutRequest q) {
-        return gate.read(caller, () -> view(state.rollout(q.getRollout())));
+        return gate.read(
+                caller, rights -> rights.readRollout(q.getRollout()), () -> view(state.rollout(q.getRollout())));
     }
 
     /** Pauses, resumes, aborts, retries, rolls back, skips, confirms or accepts a migration. Only an admin may force an abort. */
     public CompletableFuture<Rollout> control(Identity caller, ControlRolloutRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.changeRollout(q.getRollout()), by -> {
             requestId(q.getRequestId());
             requireAdminForRota(caller, () -> state.rollout(q.getRollout()).plan());
             if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_CONFIRM) {
@@ -115,7 +119,8 @@ public final class RolloutService {
             }
             boolean rollbackOnly = q.getControl() == RolloutControl.ROLLOUT_CONTROL_WAIVE_EVIDENCE;
             if (rollbackOnly || q.getControl() == RolloutControl.ROLLOUT_CONTROL_DISMISS_EVIDENCE) {
-                RequestGate.authorize(caller, rollbackOnly ? Role.OPERATOR : Role.ADMIN);
+                RequestGate.requireRole(caller, rollbackOnly ? Role.OPERATOR : Role.ADMIN);
+                gate.require(caller, rights -> rights.changeEvidence(q.getRollout()));
                 Requests.reason(q.getReason(), "dismissing evidence");
                 return gate.respond(
                         rollouts.dismissEvidence(q.getRequestId(), q.getRollout(), rollbackOnly),
@@ -125,7 +130,7 @@ public final class RolloutService {
                                 .orElseGet(() -> Rollout.newBuilder().setId(id).build()));
             }
             if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT) {
-                RequestGate.authorize(caller, Role.ADMIN);
+                RequestGate.requireRole(caller, Role.ADMIN);
                 String reason = Requests.reason(q.getReason(), "a forced abort");
                 return gate.respond(
                         rollouts.control(q.getRequestId(), q.getRollout(), Event.Control.ABORT, reason, by),
@@ -160,7 +165,7 @@ public final class RolloutService {
 
     /** Starts the rollout that runs an upgrade's pending finalize phase. */
     public CompletableFuture<Rollout> finalizeUpgrade(Identity caller, FinalizeRolloutRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.changeRollout(q.getRollout()), by -> {
             requestId(q.getRequestId());
             return gate.respond(finalizations.start(q.getRequestId(), q.getRollout(), by), this::view);
         });
@@ -168,7 +173,7 @@ public final class RolloutService {
 
     /** Switches a rollout to the current revision of its recipe; only an admin may. */
     public CompletableFuture<Rollout> adoptRecipe(Identity caller, AdoptRecipeRequest q) {
-        return gate.call(caller, Role.ADMIN, by -> {
+        return gate.call(caller, Role.ADMIN, rights -> rights.changeRollout(q.getRollout()), by -> {
             requestId(q.getRequestId());
             String reason = Requests.reason(q.getReason(), "adopting a recipe");
             return gate.respond(adoption.adopt(q.getRequestId(), q.getRollout(), reason, by), this::view);

@@ -16,6 +16,7 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.Requests;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
 import dev.rota.coordinator.service.stream.StateStreams;
 import dev.rota.coordinator.service.stream.Subscriber;
 import dev.rota.coordinator.service.stream.Subscription;
@@ -77,11 +78,14 @@ public final class RolloutStreamService {
 
     /** Follows a rollout until it ends. */
     public Subscription watch(Identity caller, GetRolloutRequest q, Subscriber<Rollout> to) throws Refusal {
-        RequestGate.authorize(caller, Role.VIEWER);
+        RequestGate.requireRole(caller, Role.VIEWER);
         AtomicReference<Optional<Seen>> last = new AtomicReference<>(Optional.empty());
         return streams.start(
                 StateStreams.ROLLOUT,
-                () -> state.rollout(q.getRollout()).id(),
+                () -> {
+                    gate.require(caller, rights -> rights.readRollout(q.getRollout()));
+                    return state.rollout(q.getRollout()).id();
+                },
                 s -> {
                     Instant now = clock.now();
                     String alarm = forecasts.of(s).alarm();
@@ -98,7 +102,7 @@ public final class RolloutStreamService {
 
     /** Sends the output of steps, and follows it if requested. */
     public Subscription logs(Identity caller, ReadLogsRequest q, Subscriber<LogChunk> to) throws Refusal {
-        RequestGate.authorize(caller, Role.VIEWER);
+        RequestGate.requireRole(caller, Role.VIEWER);
         if (!q.getPhase().isEmpty() && Phase.of(q.getPhase()).isEmpty()) {
             throw Requests.usage("there is no phase '" + q.getPhase() + "'");
         }
@@ -107,20 +111,30 @@ public final class RolloutStreamService {
             return q.getFollow()
                     ? streams.start(
                             ScriptService.RUN,
-                            () -> state.run(q.getRun()).id(),
+                            () -> run(caller, q),
                             r -> send(q, r.id(), key -> 1, sent, to, to::ready),
                             to)
                     : new Subscription(
                             gate.read(
-                                    caller, () -> send(q, state.run(q.getRun()).id(), key -> 1, sent, to, () -> true)),
+                                    caller,
+                                    Requirement.NONE,
+                                    () -> send(q, run(caller, q), key -> 1, sent, to, () -> true)),
                             () -> {});
         } else if (q.getFollow()) {
-            return streams.start(StateStreams.ROLLOUT, () -> subject(q).id(), s -> send(q, s, sent, to, to::ready), to);
+            return streams.start(
+                    StateStreams.ROLLOUT, () -> subject(caller, q).id(), s -> send(q, s, sent, to, to::ready), to);
         }
-        return new Subscription(gate.read(caller, () -> send(q, subject(q), sent, to, () -> true)), () -> {});
+        return new Subscription(
+                gate.read(caller, Requirement.NONE, () -> send(q, subject(caller, q), sent, to, () -> true)), () -> {});
     }
 
-    private RolloutState subject(ReadLogsRequest q) throws Refusal {
+    private String run(Identity caller, ReadLogsRequest q) throws Refusal {
+        gate.require(caller, rights -> rights.run(q.getRun()));
+        return state.run(q.getRun()).id();
+    }
+
+    private RolloutState subject(Identity caller, ReadLogsRequest q) throws Refusal {
+        gate.require(caller, rights -> rights.changeRollout(q.getRollout()));
         RolloutState s = state.rollout(q.getRollout());
         if (!q.getNode().isEmpty() && !s.nodes().containsKey(q.getNode())) {
             throw new Refusal(

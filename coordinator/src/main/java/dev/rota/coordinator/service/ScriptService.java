@@ -25,6 +25,8 @@ import dev.rota.coordinator.script.Task;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.ScriptRequests;
+import dev.rota.coordinator.service.rights.ClusterRights;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
 import dev.rota.coordinator.service.stream.StateStreams;
 import dev.rota.coordinator.service.stream.Subscriber;
 import dev.rota.coordinator.service.stream.Subscription;
@@ -104,7 +106,7 @@ public final class ScriptService {
 
     /** Checks a script, and then starts or resumes its run, or makes it a standing script. A viewer may only check. */
     public CompletableFuture<ScriptAnswer> run(Identity caller, RunScriptRequest q) {
-        return gate.call(caller, q.getCheck() ? Role.VIEWER : Role.OPERATOR, by -> {
+        return gate.call(caller, q.getCheck() ? Role.VIEWER : Role.OPERATOR, Requirement.NONE, by -> {
             requestId(q.getRequestId());
             gate.requireLeader();
             if (q.getOnce().length() > MAX_ONCE) {
@@ -115,6 +117,9 @@ public final class ScriptService {
                         "a script that repeats runs once in each opening, so it takes neither --once nor --no-wait");
             }
             ScriptRequests written = ScriptRequests.read(q.getScript());
+            gate.require(
+                    caller,
+                    rights -> rights.script(written.script(), written.problems().isEmpty()));
             ScriptRequests read = written.withDefaults(cluster -> config.defaults(cluster));
             for (Script.Step step : read.steps().values()) {
                 if (step.task() instanceof Task.Operation o) {
@@ -270,13 +275,16 @@ public final class ScriptService {
 
     /** Lists the runs and the standing scripts with one name, or all. */
     public CompletableFuture<RunList> list(Identity caller, ListRunsRequest q) {
-        return gate.read(caller, () -> {
+        return gate.read(caller, Requirement.NONE, () -> {
+            ClusterRights rights = gate.rights(caller);
             RunList.Builder b = RunList.newBuilder();
             state.get().runs().all().stream()
                     .filter(r -> q.getName().isEmpty() || r.script().name().equals(q.getName()))
+                    .filter(r -> rights.sees(r.script()))
                     .forEach(r -> b.addRuns(views.brief(r)));
             state.get().runs().standing().values().stream()
                     .filter(s -> q.getName().isEmpty() || s.name().equals(q.getName()))
+                    .filter(s -> rights.sees(s.script()))
                     .forEach(s -> b.addStanding(standingViews.of(s)));
             return b.build();
         });
@@ -284,17 +292,20 @@ public final class ScriptService {
 
     /** Shows a run, given its id or the script's name. */
     public CompletableFuture<dev.rota.wire.operator.v1.Run> get(Identity caller, GetRunRequest q) {
-        return gate.read(caller, () -> views.run(state.run(q.getRun())));
+        return gate.read(caller, rights -> rights.run(q.getRun()), () -> views.run(state.run(q.getRun())));
     }
 
     /** Follows a run until it ends. */
     public Subscription watch(Identity caller, GetRunRequest q, Subscriber<dev.rota.wire.operator.v1.Run> to)
             throws Refusal {
-        RequestGate.authorize(caller, Role.VIEWER);
+        RequestGate.requireRole(caller, Role.VIEWER);
         AtomicReference<Optional<Seen>> last = new AtomicReference<>(Optional.empty());
         return streams.start(
                 RUN,
-                () -> state.run(q.getRun()).id(),
+                () -> {
+                    gate.require(caller, rights -> rights.run(q.getRun()));
+                    return state.run(q.getRun()).id();
+                },
                 r -> {
                     Optional<RolloutState> rollout =
                             r.work().flatMap(w -> state.get().rollout(w.rollout()));
@@ -317,7 +328,7 @@ public final class ScriptService {
 
     /** Answers a run that waits for an operator, or aborts a run. */
     public CompletableFuture<dev.rota.wire.operator.v1.Run> control(Identity caller, ControlRunRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.run(q.getRun()), by -> {
             requestId(q.getRequestId());
             return gate.respond(
                     switch (q.getControl()) {
@@ -334,7 +345,7 @@ public final class ScriptService {
     /** Pauses, resumes or removes a standing script. */
     public CompletableFuture<dev.rota.wire.operator.v1.StandingScript> controlStanding(
             Identity caller, ControlStandingScriptRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.standingScript(q.getName()), by -> {
             requestId(q.getRequestId());
             return switch (q.getControl()) {
                 case STANDING_CONTROL_PAUSE ->

@@ -3,6 +3,8 @@ package dev.rota.coordinator.service;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
+import dev.rota.coordinator.service.rights.ResponseFilter;
 import dev.rota.coordinator.service.view.ExplanationViews;
 import dev.rota.coordinator.service.view.StatusViews;
 import dev.rota.wire.operator.v1.ExplainRequest;
@@ -38,14 +40,18 @@ public final class StatusService {
 
     /** Summarizes all clusters; marked as possibly stale without a leader. */
     public CompletableFuture<Status> getStatus(Identity caller, GetStatusRequest q) {
-        return gate.readEvenIfStale(caller, views::status).thenCompose(recovery::advised);
+        return gate.readEvenIfStale(
+                        caller,
+                        Requirement.NONE,
+                        confirmed -> new ResponseFilter(gate.rights(caller)).status(views.status(confirmed)))
+                .thenCompose(recovery::advised);
     }
 
     /** Lists the nodes of one cluster or of all. */
     public CompletableFuture<NodeList> listNodes(Identity caller, ListNodesRequest q) {
-        return gate.read(caller, () -> {
+        return gate.read(caller, rights -> rights.clusterIfNamed(q.getCluster()), () -> {
             List<Inventory.Cluster> clusters =
-                    q.getCluster().isEmpty() ? config.inventory().clusters() : List.of(config.cluster(q.getCluster()));
+                    q.getCluster().isEmpty() ? gate.rights(caller).clusters() : List.of(config.cluster(q.getCluster()));
             return views.nodes(clusters);
         });
     }
@@ -61,7 +67,7 @@ public final class StatusService {
     }
 
     private CompletableFuture<Explanation> explain(Identity caller, ExplainRequest q, boolean polled) {
-        return gate.read(caller, () -> explanations.of(q.getSubject()))
+        return gate.read(caller, rights -> rights.subject(q.getSubject()), () -> explanations.of(q.getSubject()))
                 .thenCompose(why -> recovery.advised(why, explanations.cluster(why), polled));
     }
 }

@@ -2,12 +2,16 @@ package dev.rota.coordinator.web;
 
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.OperatorApi;
+import dev.rota.coordinator.service.ReleaseSourceService;
 import dev.rota.coordinator.service.console.ConsoleQueries;
 import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
 import dev.rota.coordinator.web.view.Attention;
+import dev.rota.coordinator.web.view.Links;
 import dev.rota.coordinator.web.view.NodeHealth;
 import dev.rota.coordinator.web.view.Slice;
+import dev.rota.wire.operator.v1.CheckReleasesRequest;
 import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.ClusterReleases;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.ExplainRequest;
@@ -30,10 +34,12 @@ final class ClusterPages {
 
     private final OperatorApi api;
     private final ConsoleQueries queries;
+    private final ReleaseSourceService sources;
 
     ClusterPages(ConsoleServices services) {
         this.api = services.api();
         this.queries = services.queries();
+        this.sources = services.sources();
     }
 
     Reply overview(Visit visit) throws Refusal {
@@ -64,11 +70,11 @@ final class ClusterPages {
                         api.status()::listNodes,
                         ListNodesRequest.newBuilder().setCluster(name).build())
                 .getNodesList();
-        Cluster cluster =
-                visit.read(api.status()::getStatus, GetStatusRequest.getDefaultInstance()).getClustersList().stream()
-                        .filter(c -> c.getName().equals(name))
-                        .findFirst()
-                        .orElseThrow(() -> new Refusal(Refusal.Kind.NOT_FOUND, "there is no cluster '" + name + "'"));
+        Status status = visit.read(api.status()::getStatus, GetStatusRequest.getDefaultInstance());
+        Cluster cluster = status.getClustersList().stream()
+                .filter(c -> c.getName().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(Refusal.Kind.NOT_FOUND, "there is no cluster '" + name + "'"));
         String filter = visit.field("filter");
         List<Node> matching = nodes.stream()
                 .filter(node -> node.getName().contains(filter))
@@ -92,6 +98,13 @@ final class ClusterPages {
                         filter,
                         "releases",
                         releases,
+                        "source",
+                        status.getReleasesList().stream()
+                                .filter(r -> r.getCluster().equals(name))
+                                .findFirst()
+                                .orElse(ClusterReleases.getDefaultInstance()),
+                        "offers",
+                        visit.read(queries::offers, name),
                         "windows",
                         visit.read(api.calendar()::calendar, GetCalendarRequest.getDefaultInstance())
                                 .getWindowsList(),
@@ -99,5 +112,13 @@ final class ClusterPages {
                         visit.read(queries::openPlans).stream()
                                 .filter(p -> p.cluster().equals(name))
                                 .toList()));
+    }
+
+    Reply checkReleases(Visit visit) throws Refusal {
+        var unused = visit.change(
+                "CheckReleases",
+                sources::check,
+                CheckReleasesRequest.newBuilder().setCluster(visit.segment(1)).build());
+        return Reply.redirect(Links.cluster(visit.segment(1)));
     }
 }

@@ -4,6 +4,7 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.service.console.SessionService;
+import dev.rota.coordinator.web.view.Links;
 import dev.rota.coordinator.web.view.RolloutAction;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -58,12 +59,17 @@ public final class ConsoleHandler extends Handler.Abstract {
         NotePages notes = new NotePages(services);
         RolloutPages rollouts = new RolloutPages(services);
         RecordPages records = new RecordPages(services);
+        ScriptPages scripts = new ScriptPages(services);
         CalendarActions calendar = new CalendarActions(services);
         routes.put("GET /", clusters::overview);
         routes.put("GET /clusters/*", clusters::cluster);
         routes.put("POST /clusters/*/plan", plans::create);
         routes.put("POST /clusters/*/restart", plans::createRestart);
         routes.put("POST /clusters/*/reconfigure", plans::createReconfiguration);
+        routes.put("POST /clusters/*/reload", plans::createReload);
+        routes.put("POST /clusters/*/backup", plans::createBackup);
+        routes.put("POST /clusters/*/check", clusters::checkReleases);
+        routes.put("POST /clusters/*/fetch", plans::fetchAndCreate);
         routes.put("GET /clusters/*/recover", recovery::show);
         routes.put("POST /clusters/*/recover", recovery::perform);
         routes.put("GET /plans/*", plans::show);
@@ -84,6 +90,13 @@ public final class ConsoleHandler extends Handler.Abstract {
             routes.put("POST /rollouts/*/" + action.answerName(), visit -> rollouts.perform(visit, action));
         }
         routes.put("GET /calendar", records::calendar);
+        routes.put("POST /windows", calendar::addWindow);
+        routes.put("POST /windows/*/remove", calendar::removeWindow);
+        routes.put("GET /scripts", scripts::list);
+        routes.put("POST /scripts", scripts::submit);
+        routes.put("POST /scripts/*/control", scripts::controlStanding);
+        routes.put("GET /runs/*", scripts::show);
+        routes.put("POST /runs/*/control", scripts::control);
         routes.put("POST /freezes", calendar::addFreeze);
         routes.put("POST /freezes/*/remove", calendar::removeFreeze);
         routes.put("POST /pause-all", calendar::pauseAll);
@@ -95,6 +108,11 @@ public final class ConsoleHandler extends Handler.Abstract {
             var unused = visit.read(services.queries()::confirmLeadership);
             return Reply.empty(HttpStatus.OK_200);
         });
+    }
+
+    /** The routes that need a session. */
+    public Set<String> routes() {
+        return Set.copyOf(routes.keySet());
     }
 
     private static Reply asset(String name, String type) {
@@ -131,6 +149,8 @@ public final class ConsoleHandler extends Handler.Abstract {
             return switch (route) {
                 case "GET /sign-in" -> signIn.offer(exchange);
                 case "POST /sign-in" -> signIn.signIn(exchange);
+                case "GET " + SignInRoutes.PROVIDER_START -> signIn.startAtProvider(exchange);
+                case "GET " + SignInRoutes.PROVIDER_CALLBACK -> signIn.returnFromProvider(exchange);
                 case "POST /resume" -> signIn.resume(exchange);
                 case "GET /leader", "HEAD /leader" -> signIn.leader(exchange);
                 default -> {
@@ -144,10 +164,11 @@ public final class ConsoleHandler extends Handler.Abstract {
             String message = RefusalCode.NOT_LEADER.matches(e.code())
                     ? "this coordinator is not the leader"
                     : String.valueOf(e.getMessage());
-            return outside(denied ? HttpStatus.UNAUTHORIZED_401 : status(e), message);
+            return outside(exchange, denied ? HttpStatus.UNAUTHORIZED_401 : status(e), message);
         } catch (RuntimeException e) {
             LOG.error("the console failed to serve {}", route, e);
-            return outside(HttpStatus.INTERNAL_SERVER_ERROR_500, "internal error in the coordinator; see its log");
+            return outside(
+                    exchange, HttpStatus.INTERNAL_SERVER_ERROR_500, "internal error in the coordinator; see its log");
         }
     }
 
@@ -158,7 +179,8 @@ public final class ConsoleHandler extends Handler.Abstract {
         if (!exchange.method().equals("POST")) {
             Optional<Runnable> release = limits.admit(visit.operator().name(), DOWNLOADS.contains(pattern));
             if (release.isEmpty()) {
-                return outside(HttpStatus.TOO_MANY_REQUESTS_429, "too many pages or downloads are in progress");
+                return outside(
+                        exchange, HttpStatus.TOO_MANY_REQUESTS_429, "too many pages or downloads are in progress");
             }
             exchange.whenSent(release.get());
         }
@@ -205,12 +227,17 @@ public final class ConsoleHandler extends Handler.Abstract {
     }
 
     /** A page that shows nothing of the installation. */
-    private static Reply outside(int status, String message) {
+    private Reply outside(Exchange exchange, int status, String message) {
+        boolean page = exchange.method().equals("GET") && !exchange.path().startsWith("/oidc/");
+        String provider = services.provider().configured()
+                ? Links.with(SignInRoutes.PROVIDER_START, "path", page ? exchange.target() : "")
+                : "";
+        boolean signsIn =
+                status == HttpStatus.UNAUTHORIZED_401 || exchange.path().startsWith("/oidc/");
         return Reply.of(
                 status,
                 "text/html",
-                Templates.render(
-                        "signedOut", Map.of("message", message, "denied", status == HttpStatus.UNAUTHORIZED_401)));
+                Templates.render("signedOut", Map.of("message", message, "denied", signsIn, "provider", provider)));
     }
 
     private static int status(Refusal e) {

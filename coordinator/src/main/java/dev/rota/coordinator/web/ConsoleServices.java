@@ -3,6 +3,7 @@ package dev.rota.coordinator.web;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.service.OperatorApi;
+import dev.rota.coordinator.service.ReleaseSourceService;
 import dev.rota.coordinator.service.audit.ApprovalService;
 import dev.rota.coordinator.service.audit.AuditService;
 import dev.rota.coordinator.service.audit.AuditTrail;
@@ -10,6 +11,7 @@ import dev.rota.coordinator.service.console.ConsoleQueries;
 import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
 import dev.rota.coordinator.service.review.ReviewService;
+import dev.rota.coordinator.web.oidc.IdentityProvider;
 
 /** The service layer as the console uses it. These are the instances that serve gRPC. */
 public record ConsoleServices(
@@ -17,9 +19,11 @@ public record ConsoleServices(
         ApprovalService approvals,
         ReviewService reviews,
         RehearsalService rehearsals,
+        ReleaseSourceService sources,
         AuditService audit,
         ConsoleQueries queries,
         SessionService sessions,
+        IdentityProvider provider,
         AuditTrail trail,
         CoordinatorMembers members,
         Clock clock) {}

@@ -58,7 +58,12 @@ final class Exchange {
 
     /** Empty if absent. */
     String field(String name) {
-        return Objects.requireNonNullElse(fields.getValue(name), "").strip();
+        return text(name).strip();
+    }
+
+    /** A field with its blank lines and indentation. */
+    String text(String name) {
+        return Objects.requireNonNullElse(fields.getValue(name), "");
     }
 
     /** Empty if absent. */
@@ -68,8 +73,13 @@ final class Exchange {
 
     /** The session cookie; empty if absent. */
     String cookie() {
+        return cookie(COOKIE);
+    }
+
+    /** Empty if absent. */
+    String cookie(String name) {
         return Request.getCookies(request).stream()
-                .filter(cookie -> cookie.getName().equals(COOKIE))
+                .filter(cookie -> cookie.getName().equals(name))
                 .map(HttpCookie::getValue)
                 .findFirst()
                 .orElse("");

@@ -17,7 +17,9 @@ import dev.rota.wire.operator.v1.ConfigurationChoice;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.FetchReleaseRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
+import dev.rota.wire.operator.v1.ModuleChoice;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.wire.operator.v1.StartRehearsalRequest;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpStatus;
 
 /** Creates, shows, approves, rejects, rehearses and applies plans. */
@@ -49,6 +52,35 @@ final class PlanPages {
 
     Reply createReconfiguration(Visit visit) throws Refusal {
         return create(visit, CreatePlanRequest.newBuilder().setReconfigure(ConfigurationChoice.getDefaultInstance()));
+    }
+
+    Reply createBackup(Visit visit) throws Refusal {
+        return create(visit, CreatePlanRequest.newBuilder().setBackup(true));
+    }
+
+    /** The fields are named like the options of {@code rota reload}. */
+    Reply createReload(Visit visit) throws Refusal {
+        List<String> names = Stream.of(visit.field("modules").split("[,\\s]+", -1))
+                .filter(name -> !name.isEmpty())
+                .toList();
+        // The plan's page shows what would be loaded before anyone applies it.
+        return create(
+                visit,
+                CreatePlanRequest.newBuilder()
+                        .setReload(ModuleChoice.newBuilder()
+                                .addAllNames(names)
+                                .setRelease(visit.field("from"))
+                                .setAttended(true)));
+    }
+
+    /** Adds an available release to the catalogue, and plans the upgrade to it. */
+    Reply fetchAndCreate(Visit visit) throws Refusal {
+        FetchReleaseRequest q = FetchReleaseRequest.newBuilder()
+                .setCluster(visit.segment(1))
+                .setVersion(visit.field("to"))
+                .build();
+        var unused = visit.change("FetchRelease", services.sources()::fetch, q);
+        return create(visit);
     }
 
     private Reply create(Visit visit, CreatePlanRequest.Builder q) throws Refusal {

@@ -51,7 +51,10 @@ final class RolloutPages {
         RolloutContext context = visit.read(services.queries()::context, rollout.getId());
         String node = visit.field("node");
         LogTail log = new LogTail();
-        readLog(visit, log::add);
+        // A patch's log has the output of other clusters' nodes, which the operator may have no rights on.
+        if (visit.read(services.queries()::mayReadLog, rollout.getId())) {
+            readLog(visit, log::add);
+        }
         Explanation why = why(visit);
         TurnOrder order = new TurnOrder(rollout, context.plan());
         Slice<NodeProgress> nodes = order.page(visit.number("page"), node);
@@ -146,7 +149,7 @@ final class RolloutPages {
             Visit visit, BiFunction<Identity, Q, CompletableFuture<Rollout>> method) {
         return (caller, q) -> {
             try {
-                var unused = RequestGate.authorize(caller, Role.OPERATOR);
+                var unused = RequestGate.requireRole(caller, Role.OPERATOR);
                 if (!RolloutAction.holdId(rollout(visit)).equals(visit.field("seen"))) {
                     throw new Refusal(
                             Refusal.Kind.REFUSED,

@@ -3,10 +3,17 @@ package dev.rota.coordinator.web;
 import com.google.protobuf.Empty;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.service.console.SessionService;
+import dev.rota.coordinator.web.oidc.IdentityProvider;
+import dev.rota.coordinator.web.oidc.SignInAttempt;
 import dev.rota.coordinator.web.view.Links;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpStatus;
 
@@ -17,10 +24,20 @@ final class SignInRoutes {
 
     private static final Pattern LOCAL_PATH = Pattern.compile("/(?:[a-z][\\w./%?=&+:*-]*)?");
 
+    /** Holds the secret of a sign-in at the provider, and the page to return to. */
+    private static final String ATTEMPT_COOKIE = "__Host-rota-oidc";
+
+    private static final Pattern ATTEMPT = Pattern.compile("([0-9a-f]{64})\\.((?:[0-9a-f]{2}){1,2000})");
+    private static final int ATTEMPT_SECONDS = 900;
+    static final String PROVIDER_START = "/oidc/start";
+    static final String PROVIDER_CALLBACK = "/oidc/callback";
+
+    private final IdentityProvider provider;
     private final SessionService sessions;
     private final CoordinatorMembers members;
 
     SignInRoutes(ConsoleServices services) {
+        this.provider = services.provider();
         this.sessions = services.sessions();
         this.members = services.members();
     }
@@ -45,6 +62,65 @@ final class SignInRoutes {
                 Empty.getDefaultInstance(),
                 () -> Exchange.await(sessions.signIn(token)));
         return withCookie(Reply.redirect("/"), cookie);
+    }
+
+    /** Sends the browser to the identity provider. Only the leader can store the session, so the attempt begins there. */
+    Reply startAtProvider(Exchange exchange) throws Refusal {
+        String path = LOCAL_PATH.matcher(exchange.field("path")).matches() ? exchange.field("path") : "/";
+        String origin = members.consoles().get(members.leaderName());
+        if (provider.configured() && (origin == null || !members.leads())) {
+            boolean otherConsole =
+                    origin != null && !origin.equals(members.consoles().get(members.own()));
+            if (!otherConsole) {
+                throw members.notLeader();
+            }
+            return Reply.redirect(origin + Links.with(PROVIDER_START, "path", path));
+        }
+        // The cookie must be set for the host to which the provider returns, which may not be the name that the person
+        // typed.
+        if (provider.configured()
+                && !("https://" + exchange.header("Host")).equals(origin)
+                && exchange.field("moved").isEmpty()) {
+            return Reply.redirect(origin + Links.with(PROVIDER_START, "path", path, "moved", "1"));
+        }
+        String secret = sessions.secret();
+        return Reply.redirect(provider.begin(attempt(secret)).toString())
+                .with(
+                        "Set-Cookie",
+                        ATTEMPT_COOKIE + "=" + secret + "."
+                                + HexFormat.of().formatHex(path.getBytes(StandardCharsets.UTF_8)) + "; Max-Age="
+                                + ATTEMPT_SECONDS + ATTRIBUTES);
+    }
+
+    /** Starts the session of a person who returns from the identity provider. The provider accepts each code only once. */
+    Reply returnFromProvider(Exchange exchange) throws Refusal {
+        Matcher cookie = ATTEMPT.matcher(exchange.cookie(ATTEMPT_COOKIE));
+        boolean begunHere = cookie.matches();
+        IdentityProvider.Account account;
+        try {
+            account = provider.finish(attempt(begunHere ? cookie.group(1) : ""), exchange::field);
+        } catch (Refusal e) {
+            throw e.kind() == Refusal.Kind.DENIED
+                    ? exchange.denied(Optional.empty(), "SignIn", String.valueOf(e.getMessage()))
+                    : e;
+        }
+        Identity.Operator person = new Identity.Operator(
+                account.name(),
+                account.grant()
+                        .orElseThrow(() -> exchange.denied(
+                                Optional.empty(), "SignIn", "no group of " + account.name() + " has a role in Rota")));
+        String session = exchange.audited(
+                Optional.of(person),
+                "SignIn",
+                Empty.getDefaultInstance(),
+                () -> Exchange.await(sessions.signIn(person)));
+        String path = new String(HexFormat.of().parseHex(cookie.group(2)), StandardCharsets.UTF_8);
+        return withCookie(Reply.redirect(LOCAL_PATH.matcher(path).matches() ? path : "/"), session);
+    }
+
+    private SignInAttempt attempt(String secret) {
+        return new SignInAttempt(
+                secret, URI.create(members.consoles().getOrDefault(members.own(), "") + PROVIDER_CALLBACK));
     }
 
     /** Takes over a session from the page of another coordinator. */

@@ -38,6 +38,10 @@ final class Visit {
         return operator.role().includes(Role.ADMIN);
     }
 
+    String text(String name) {
+        return exchange.text(name);
+    }
+
     String field(String name) {
         return exchange.field(name);
     }
@@ -98,8 +102,9 @@ final class Visit {
                 "frame",
                 new Frame(
                         operator.name(),
-                        operator.role().label(),
+                        operator.grant().label(),
                         operator.role().includes(Role.OPERATOR),
+                        operator.grant().limited(),
                         csrfToken(),
                         members.own(),
                         others,

@@ -123,6 +123,7 @@ function schedule(pause) {
 function showCommand(form) {
   const quote = (word) => (/^[\w.,:=/+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
   const words = [...form.querySelectorAll("[data-option]")].flatMap((field) => {
+    if (field.dataset.option === "positional") return [field.value ? quote(field.value) : field.name.toUpperCase()];
     if (field.type === "radio") return field.checked ? ["--" + field.value] : [];
     if (field.type === "checkbox" && !field.checked) return [];
     if (field.type === "checkbox" && !field.hasAttribute("value")) return ["--" + field.name];

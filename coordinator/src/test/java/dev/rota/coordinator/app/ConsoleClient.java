@@ -9,6 +9,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ final class ConsoleClient {
     private final String origin;
     private String cookie = "";
 
-    ConsoleClient(Path ca, String link) throws Exception {
+    ConsoleClient(Path ca, String link) throws IOException, GeneralSecurityException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         store.setCertificateEntry("ca", PemFiles.certificates(ca).get(0));

@@ -7,6 +7,7 @@ import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.security.Authority;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.security.RoleGrant;
 import dev.rota.wire.operator.v1.AuditGrpc;
 import dev.rota.wire.operator.v1.CoordinatorList;
 import dev.rota.wire.operator.v1.ListAuditEventsRequest;
@@ -58,6 +59,7 @@ final class Installation implements AutoCloseable {
 
     private final Path directory;
     private final String more;
+    private final Authority authority;
     private final Map<String, CoordinatorApp> running = new ConcurrentSkipListMap<>();
     private final Map<String, Integer> ports = new TreeMap<>();
     private final Map<String, Integer> peerPorts = new TreeMap<>();
@@ -72,7 +74,7 @@ final class Installation implements AutoCloseable {
     Installation(Path directory, List<String> names, String more) throws IOException {
         this.more = more;
         this.directory = directory;
-        Authority authority = Authority.init(directory.resolve(names.get(0) + "/ca"), "test", Instant::now);
+        this.authority = Authority.init(directory.resolve(names.get(0) + "/ca"), "test", Instant::now);
         for (Role role : Role.values()) {
             authority.issueOperator(role.label(), role).writeTo(directory.resolve(role.label()));
         }
@@ -220,5 +222,9 @@ final class Installation implements AutoCloseable {
     public void close() {
         channels.values().forEach(ManagedChannel::shutdownNow);
         running.values().forEach(CoordinatorApp::close);
+    }
+
+    void issue(String name, String grant) throws IOException {
+        authority.issueOperator(name, RoleGrant.parse(grant).orElseThrow()).writeTo(directory.resolve(name));
     }
 }

@@ -192,14 +192,24 @@ final class RehearsalSite implements AgentLinks, AutoCloseable {
 
     RehearsalService service() {
         return new RehearsalService(
-                new RequestGate(coordinator.reads(), coordinator.members(), Runnable::run),
+                new RequestGate(
+                        coordinator.reads(),
+                        coordinator.members(),
+                        coordinator.stateReader(),
+                        coordinator.config(),
+                        Runnable::run),
                 coordinator.stateReader(),
                 coordinator.rehearsals());
     }
 
     ApprovalService approvals() {
         return new ApprovalService(
-                new RequestGate(coordinator.reads(), coordinator.members(), Runnable::run),
+                new RequestGate(
+                        coordinator.reads(),
+                        coordinator.members(),
+                        coordinator.stateReader(),
+                        coordinator.config(),
+                        Runnable::run),
                 new ApprovalCommands(
                         coordinator.stateReader(), coordinator.config(), coordinator.proposer(), coordinator.clock()),
                 api().plans());

@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.port.ArtifactReplication;
+import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
@@ -19,6 +20,7 @@ import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.StepOutcome;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -66,12 +68,13 @@ public final class Shop implements AutoCloseable {
     private volatile Instant now = NOON;
 
     /** Its recipe is written into {@code directory}. */
-    public Shop(Path directory) throws Exception {
+    public Shop(Path directory) throws IOException, JournalException {
         this(directory, EventLoops.engine());
     }
 
     /** With an edited recipe, and these settings for the cluster. */
-    public Shop(Path directory, UnaryOperator<String> edit, ClusterChecks settings) throws Exception {
+    public Shop(Path directory, UnaryOperator<String> edit, ClusterChecks settings)
+            throws IOException, JournalException {
         this(
                 directory,
                 EventLoops.engine(),
@@ -80,16 +83,16 @@ public final class Shop implements AutoCloseable {
     }
 
     /** With these external checks. */
-    public Shop(Path directory, ExternalMonitoring outside) throws Exception {
+    public Shop(Path directory, ExternalMonitoring outside) throws IOException, JournalException {
         this(directory, EventLoops.engine(), RECIPE, outside);
     }
 
-    Shop(Path directory, ScheduledExecutorService loop) throws Exception {
+    Shop(Path directory, ScheduledExecutorService loop) throws IOException, JournalException {
         this(directory, loop, RECIPE, ExternalMonitoring.none());
     }
 
     private Shop(Path directory, ScheduledExecutorService loop, String recipe, ExternalMonitoring settings)
-            throws Exception {
+            throws IOException, JournalException {
         Files.writeString(directory.resolve("shop.yaml"), recipe);
         CoordinatorTest.Relay relay = new CoordinatorTest.Relay();
         coordinator = new Coordinator(

@@ -36,7 +36,7 @@ class SessionServiceTest {
         org.awaitility.Awaitility.await().until(() -> c.members().featureLevel() == FeatureLevel.SUPPORTED);
         c.members().console(c.members().own(), "https://rota.example");
         sessions = new SessionService(
-                new RequestGate(c.reads(), c.members(), Runnable::run),
+                new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), Runnable::run),
                 c.stateReader(),
                 c.proposer(),
                 c.members(),

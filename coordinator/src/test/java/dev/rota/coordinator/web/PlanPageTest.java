@@ -204,7 +204,7 @@ class PlanPageTest {
                 "plan",
                 Map.of(
                         "frame",
-                        new Frame(user, "operator", true, "", "c1", Map.of(), "/", Instant.EPOCH),
+                        new Frame(user, "operator", true, false, "", "c1", Map.of(), "/", Instant.EPOCH),
                         "plan",
                         plan,
                         "why",

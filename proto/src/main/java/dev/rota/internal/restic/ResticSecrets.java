@@ -53,8 +53,9 @@ public record ResticSecrets(Path file, Map<String, String> variables) {
                                 .findFirst()
                                 .orElseThrow());
             } else if (!lines.get(i).isEmpty() && !lines.get(i).startsWith("#")) {
-                throw new IOException(file + ":" + (i + 1)
-                        + ": expected NAME=VALUE; put a value with spaces or special characters in single quotes");
+                throw new IOException(
+                        file + ":" + (i + 1)
+                                + ": expected NAME=VALUE; variables are not expanded, and a value with spaces or special characters needs single quotes");
             }
         }
         if (Stream.of("RESTIC_PASSWORD", "RESTIC_PASSWORD_FILE", "RESTIC_PASSWORD_COMMAND")

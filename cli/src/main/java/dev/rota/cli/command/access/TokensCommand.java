@@ -40,6 +40,7 @@ public final class TokensCommand extends CommandGroup {
                 "  rota tokens create",
                 "  rota tokens create --cluster chat --node n4 --zone b",
                 "  rota tokens create --operator ops --role operator",
+                "  rota tokens create --operator web --role operator --cluster wiki",
                 "  rota tokens create --coordinator c2"
             })
     public static final class Create extends RemoteCommand implements CoordinatorNameOption {
@@ -52,8 +53,9 @@ public final class TokensCommand extends CommandGroup {
         @Option(
                 names = "--cluster",
                 paramLabel = "NAME",
-                description = "The cluster to join or create. Default: the one for the node's product.")
-        String cluster = "";
+                description =
+                        "The cluster to join or create. Default: the one for the node's product. With --operator, limit the role to this cluster; repeatable.")
+        java.util.List<String> clusters = java.util.List.of();
 
         @Option(names = "--zone", paramLabel = "ZONE", description = "The node's zone.")
         String zone = "";
@@ -91,7 +93,7 @@ public final class TokensCommand extends CommandGroup {
                     .setTokenSha256(Digest.sha256(token))
                     .setLifetimeSeconds((int) Math.min(lifetime.toSeconds(), Integer.MAX_VALUE))
                     .setNode(node)
-                    .setCluster(cluster)
+                    .setCluster(String.join(",", clusters))
                     .setZone(zone)
                     .setOperator(operator)
                     .setRole(role)

@@ -1,8 +1,6 @@
 package dev.rota.cli.command.script;
 
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.RemoteCommand;
-import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.command.option.Converters;
 import dev.rota.cli.command.plan.PatchCommand;
 import dev.rota.cli.command.plan.PlanCommand;
@@ -62,12 +60,6 @@ final class OperationReader {
 
     private static final Pattern OPTION = Pattern.compile("--([a-z][a-z-]*)");
     private static final Pattern INVALID = Pattern.compile("Invalid value for option '--[a-z-]+'[^:]*: ");
-
-    private final CommandContext context;
-
-    OperationReader(CommandContext context) {
-        this.context = context;
-    }
 
     /** Reads an operation as a plan request. Errors are added to the file's problems. */
     CreatePlanRequest read(OperationKind operation, YamlNode node) {
@@ -138,7 +130,7 @@ final class OperationReader {
                         throw new IllegalArgumentException("a script cannot run a " + operation.label());
                 });
         command.getCommandSpec().parser().collectErrors(true).expandAtFiles(false);
-        return Converters.register(Subcommand.attach(command, context));
+        return Converters.register(command);
     }
 
     private static List<String> arguments(OptionSpec option, YamlNode value) {

@@ -88,7 +88,7 @@ public final class RunCommand extends RemoteCommand {
         if (check && wait) {
             throw CommandFailure.of(ExitCode.USAGE, "--check and --wait cannot be combined: --check starts nothing");
         }
-        script = file == null ? null : ScriptFile.read(file, new OperationReader(context()));
+        script = file == null ? null : ScriptFile.read(file);
         if (wait && script != null && script.script().getRepeat()) {
             throw CommandFailure.of(
                     ExitCode.USAGE,
@@ -133,13 +133,7 @@ public final class RunCommand extends RemoteCommand {
                 .setNoWait(noWait)
                 .setOnce(once)
                 .build());
-        return answer.toBuilder()
-                .clearProblems()
-                .addAllProblems(read.placed(answer.getProblemsList()))
-                .clearWarnings()
-                .addAllWarnings(
-                        answer.getWarningsList().stream().map(read::placed).toList())
-                .build();
+        return read.placed(answer);
     }
 
     private ExitCode refused(ScriptAnswer answer) {

@@ -5,11 +5,13 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.Problems;
+import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.input.YamlFiles;
 import dev.rota.wire.operator.v1.HttpCheck;
 import dev.rota.wire.operator.v1.Script;
+import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.ScriptCheck;
 import dev.rota.wire.operator.v1.ScriptCommand;
 import dev.rota.wire.operator.v1.ScriptProblem;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
  * @param problems the file's own errors, in file order
  * @param unread numbers of the steps that failed to parse
  */
-record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unread, YamlMap file) {
+public record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unread, YamlMap file) {
     private static final int MAX_STEPS = 100;
     private static final Duration LONGEST = Duration.ofHours(24);
     private static final List<String> TASKS = Stream.concat(
@@ -44,7 +46,7 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
     private static final Pattern PLACED = Pattern.compile("(?s)(?:.*?:)?(\\d+):(\\d+): (.*)");
 
     /** Reads a file. The caller reports its problems. */
-    static ScriptFile read(Path path, OperationReader operations) {
+    static ScriptFile read(Path path) {
         if (!Files.exists(path) || Files.isDirectory(path)) {
             throw CommandFailure.of(
                     ExitCode.USAGE,
@@ -52,13 +54,23 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
                     "a script is a YAML file; see: rota help run");
         }
         try {
-            return read(YamlFiles.read(path), operations);
+            return read(YamlFiles.read(path));
         } catch (ConfigException e) {
             throw CommandFailure.of(ExitCode.USAGE, String.valueOf(e.getMessage()));
         }
     }
 
-    private static ScriptFile read(YamlNode root, OperationReader operations) {
+    /**
+     * Parses the text of a script. It reads no file, so the coordinator's console uses it too.
+     *
+     * @throws ConfigException if it is not YAML
+     */
+    public static ScriptFile parse(String text) {
+        return read(YamlDocument.parse(text, "script"));
+    }
+
+    private static ScriptFile read(YamlNode root) {
+        OperationReader operations = new OperationReader();
         YamlMap file = root.map();
         file.allowOnly("name", "in-window", "at-close", "repeat", "steps", "finally");
         Script.Builder script = Script.newBuilder().setName(file.require("name").word());
@@ -169,6 +181,17 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
         return check.setHttp(http).build();
     }
 
+    /** The coordinator's answer with the file's own problems, and with source positions. */
+    public ScriptAnswer placed(ScriptAnswer answer) {
+        return answer.toBuilder()
+                .clearProblems()
+                .addAllProblems(placed(answer.getProblemsList()))
+                .clearWarnings()
+                .addAllWarnings(
+                        answer.getWarningsList().stream().map(this::placed).toList())
+                .build();
+    }
+
     /** Adds the coordinator's problems to the file's own, with source positions. Omits those about steps that failed to parse. */
     List<ScriptProblem> placed(List<ScriptProblem> found) {
         List<ScriptProblem> all = new ArrayList<>(problems);
@@ -209,7 +232,8 @@ record ScriptFile(Script script, List<ScriptProblem> problems, Set<Integer> unre
         return problem(place + ": ");
     }
 
-    private static ScriptProblem problem(String line) {
+    /** Reads {@code FILE:LINE:COLUMN: SENTENCE}. */
+    public static ScriptProblem problem(String line) {
         Matcher placed = PLACED.matcher(line);
         return placed.matches()
                 ? ScriptProblem.newBuilder()

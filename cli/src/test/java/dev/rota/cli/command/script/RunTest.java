@@ -7,8 +7,6 @@ import dev.rota.cli.RunSamples;
 import dev.rota.cli.Samples;
 import dev.rota.cli.command.Harness;
 import dev.rota.cli.command.Harness.Result;
-import dev.rota.cli.command.base.CommandContext;
-import dev.rota.cli.command.base.GlobalOptions;
 import dev.rota.cli.command.console.Terminal;
 import dev.rota.contract.OperationKind;
 import dev.rota.wire.operator.v1.ControlRunRequest;
@@ -375,8 +373,7 @@ class RunTest {
 
     @Test
     void theKeysOfOperationsAreOptionsThatMakeSenseInScripts() {
-        OperationReader operations = new OperationReader(new CommandContext(
-                rota.session(new java.io.StringWriter(), new java.io.StringWriter()), new GlobalOptions()));
+        OperationReader operations = new OperationReader();
 
         StringBuilder keys = new StringBuilder();
         for (String operation : OperationReader.OPERATIONS) {

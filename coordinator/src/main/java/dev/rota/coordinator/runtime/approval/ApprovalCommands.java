@@ -1,6 +1,8 @@
 package dev.rota.coordinator.runtime.approval;
 
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.access.CertificateOwners.Relation;
+import dev.rota.coordinator.domain.access.ProviderNames;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.coordinator.domain.audit.Approval;
 import dev.rota.coordinator.domain.catalogue.ReleaseVeto;
@@ -26,12 +28,14 @@ import java.util.function.Predicate;
 /** Records approvals and rejections. Thread-safe. */
 public final class ApprovalCommands {
     private final StateReader state;
+    private final ClusterConfig config;
     private final ApprovalPolicy policy;
     private final Proposer proposer;
     private final Clock clock;
 
     public ApprovalCommands(StateReader state, ClusterConfig config, Proposer proposer, Clock clock) {
         this.state = state;
+        this.config = config;
         this.policy = new ApprovalPolicy(state, config);
         this.proposer = proposer;
         this.clock = clock;
@@ -44,7 +48,17 @@ public final class ApprovalCommands {
             Plan plan = state.plan(planRef);
             String id = plan.shortId();
             policy.requireNotRejected(plan);
-            if (plan.createdBy().equalsIgnoreCase(by)) {
+            Relation relation = config.settings().owners().compare(plan.createdBy(), by);
+            if (relation == Relation.UNKNOWN) {
+                throw new Refusal(
+                        Refusal.Kind.DENIED,
+                        RefusalCode.OWN_PLAN,
+                        plan.createdBy() + " created plan " + id + ", and may be the same person as " + by
+                                + "; an admin must name the owner of certificate "
+                                + (ProviderNames.valid(by) ? plan.createdBy() : by)
+                                + " under 'oidc.certificates' in the configuration");
+            }
+            if (relation == Relation.SAME) {
                 throw new Refusal(
                         Refusal.Kind.DENIED,
                         RefusalCode.OWN_PLAN,
@@ -104,7 +118,7 @@ public final class ApprovalCommands {
                 .stream()
                 .filter(policy::counts)
                 .map(Approval::by)
-                .filter(other -> !other.equalsIgnoreCase(by))
+                .filter(other -> config.settings().owners().compare(other, by) == Relation.DIFFERENT)
                 .findFirst();
         if (first.isEmpty()) {
             store(rollout.plan(), recipeDigest, by, "");

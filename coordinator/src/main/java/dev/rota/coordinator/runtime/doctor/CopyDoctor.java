@@ -30,7 +30,8 @@ public final class CopyDoctor {
         if (policy.isEmpty()) {
             return CompletableFuture.completedFuture(new ServiceDoctor.Result(List.of(), List.of(), Optional.empty()));
         }
-        String advice = "'rota backup " + cluster.name() + "' makes a new backup and copies it";
+        String advice = "once the repository can be used, 'rota backup " + cluster.name()
+                + "' makes a new backup and copies it";
         return copies.list(cluster.name(), cluster.nodeNames()).thenApply(lists -> {
             List<Doctor.Finding> findings = cluster.nodeNames().stream()
                     .flatMap(node -> copies

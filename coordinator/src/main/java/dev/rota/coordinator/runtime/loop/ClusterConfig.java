@@ -4,6 +4,7 @@ import dev.rota.contract.Compose;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.coordinator.domain.access.CertificateOwners;
 import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
@@ -39,9 +40,10 @@ public final class ClusterConfig {
             Recipes recipes,
             ExternalMonitoring outside,
             ReleaseSettings releases,
-            CopyPolicy.Table copies) {
+            CopyPolicy.Table copies,
+            CertificateOwners owners) {
         public Settings(Inventory inventory, Recipes recipes, ExternalMonitoring outside, ReleaseSettings releases) {
-            this(inventory, recipes, outside, releases, CopyPolicy.Table.EMPTY);
+            this(inventory, recipes, outside, releases, CopyPolicy.Table.EMPTY, CertificateOwners.NONE);
         }
 
         public Settings(Inventory inventory, Recipes recipes, ExternalMonitoring outside) {
@@ -49,11 +51,15 @@ public final class ClusterConfig {
         }
 
         public Settings with(ReleaseSettings other) {
-            return new Settings(inventory, recipes, outside, other, copies);
+            return new Settings(inventory, recipes, outside, other, copies, owners);
         }
 
         public Settings with(CopyPolicy.Table other) {
-            return new Settings(inventory, recipes, outside, releases, other);
+            return new Settings(inventory, recipes, outside, releases, other, owners);
+        }
+
+        public Settings with(CertificateOwners other) {
+            return new Settings(inventory, recipes, outside, releases, copies, other);
         }
     }
 

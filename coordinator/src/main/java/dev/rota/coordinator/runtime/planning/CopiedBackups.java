@@ -35,7 +35,11 @@ public final class CopiedBackups {
         return config.copies(cluster).isEmpty()
                 ? CompletableFuture.completedFuture(BackupList.getDefaultInstance())
                 : copies.list(cluster, List.of(node))
-                        .thenApply(lists -> lists.getOrDefault(node, BackupList.getDefaultInstance()));
+                        .thenApply(lists -> lists.getOrDefault(
+                                node,
+                                BackupList.newBuilder()
+                                        .setRepositoryProblem("its agent is not connected, or has not answered")
+                                        .build()));
     }
 
     /** The journal's backups and the copies. The wanted backup may also be named by its snapshot, and a foreign one only by that. */

@@ -13,7 +13,7 @@ import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Names;
-import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.security.RoleGrant;
 import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.request.Requests;
 import dev.rota.enrollment.RotaCertificates;
@@ -129,7 +129,7 @@ public final class EnrollmentService {
                     token.by());
         } else {
             identity = new Identity.Operator(
-                    token.principal().name(), Role.of(token.role()).orElseThrow());
+                    token.principal().name(), RoleGrant.parse(token.role()).orElseThrow());
         }
         Issuer.Grant grant = issuer.grant(identity, key, cluster, records.get());
         records.put(

@@ -5,6 +5,7 @@ import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.KnownCertificate;
 import dev.rota.coordinator.domain.access.Principal;
+import dev.rota.coordinator.domain.access.ProviderNames;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.access.AccessRecords;
@@ -72,7 +73,9 @@ public final class IdentityService {
     public CompletableFuture<IdentityList> revoke(Identity caller, RevokeIdentityRequest q) {
         return gate.call(caller, Role.ADMIN, by -> {
             Requests.requestId(q.getRequestId());
-            EnrollmentService.requireName(q.getName());
+            if (!ProviderNames.valid(q.getName())) {
+                EnrollmentService.requireName(q.getName());
+            }
             Requests.reason(q.getReason(), "a revocation");
             return records.transaction(() -> {
                 Access access = records.withObserved();
@@ -103,6 +106,9 @@ public final class IdentityService {
 
     /** A certificate from {@code issue} may never have been used, so an unknown name is revoked for both kinds. */
     private static List<Principal> principals(Access access, RevokeIdentityRequest q) throws Refusal {
+        if (ProviderNames.valid(q.getName())) {
+            return List.of(new Principal(Principal.Kind.OPERATOR, q.getName()));
+        }
         List<Principal> candidates = Stream.of(Principal.Kind.AGENT, Principal.Kind.OPERATOR)
                 .filter(kind -> q.getKind().isEmpty() || kind.label().equals(q.getKind()))
                 .map(kind -> new Principal(kind, q.getName()))

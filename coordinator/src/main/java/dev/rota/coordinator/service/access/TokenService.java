@@ -2,6 +2,7 @@ package dev.rota.coordinator.service.access;
 
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.JoinToken;
@@ -12,6 +13,7 @@ import dev.rota.coordinator.runtime.access.CoordinatorPromotion;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.security.RoleGrant;
 import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.request.Requests;
 import dev.rota.enrollment.RotaCertificates;
@@ -130,7 +132,17 @@ public final class TokenService {
         if (lifetime.isZero() || lifetime.compareTo(MAX_LIFETIME) > 0) {
             throw Requests.usage("a token is valid for 1 second to " + MAX_LIFETIME.toDays() + " days");
         }
-        for (String name : List.of(q.getOperator(), q.getNode(), q.getCluster(), q.getCoordinator())) {
+        // One field has all of an operator's clusters, because an earlier release would ignore a new field, and so the
+        // limit.
+        List<String> clusters =
+                q.getCluster().isEmpty() ? List.of() : List.of(q.getCluster().split(",", -1));
+        for (String cluster : clusters) {
+            EnrollmentService.requireName(cluster);
+        }
+        if (clusters.size() > 1 && q.getOperator().isEmpty()) {
+            throw Requests.usage("only an operator's token takes several clusters");
+        }
+        for (String name : List.of(q.getOperator(), q.getNode(), q.getCoordinator())) {
             if (!name.isEmpty()) {
                 EnrollmentService.requireName(name);
             }
@@ -153,16 +165,17 @@ public final class TokenService {
             principal = new Principal(Principal.Kind.AGENT, q.getNode());
         } else if (q.getOperator().isEmpty() || Role.of(q.getRole()).isEmpty()) {
             throw Requests.usage("an operator's token needs --operator NAME and --role viewer, operator or admin");
-        } else if (!(q.getNode() + q.getCluster() + q.getZone()).isEmpty()) {
-            throw Requests.usage("--node, --cluster and --zone cannot be combined with --operator");
+        } else if (!(q.getNode() + q.getZone()).isEmpty()) {
+            throw Requests.usage("--node and --zone cannot be combined with --operator");
         } else {
             principal = new Principal(Principal.Kind.OPERATOR, q.getOperator());
+            role = grant(Role.of(role).orElseThrow(), clusters).label();
         }
         return new JoinToken(
                 q.getTokenSha256(),
                 principal,
                 role,
-                q.getCluster(),
+                q.getOperator().isEmpty() ? q.getCluster() : "",
                 q.getZone(),
                 by,
                 clock.now().truncatedTo(ChronoUnit.MILLIS).plus(lifetime),
@@ -190,5 +203,21 @@ public final class TokenService {
                 .setExpiresAt(TimeCodec.timestamp(t.expiresAt()))
                 .setState(t.used() ? "used" : t.expired(clock.now()) ? "expired" : "valid")
                 .build();
+    }
+
+    private RoleGrant grant(Role role, List<String> clusters) throws Refusal {
+        if (!clusters.isEmpty()) {
+            gate.requireLevel(FeatureLevel.TEAMS, "a role that is limited to clusters");
+        }
+        for (String cluster : clusters) {
+            gate.requireCluster(cluster);
+        }
+        try {
+            return RoleGrant.of(role, clusters);
+        } catch (IllegalArgumentException e) {
+            Refusal refusal = Requests.usage(String.valueOf(e.getMessage()));
+            refusal.initCause(e);
+            throw refusal;
+        }
     }
 }

@@ -26,7 +26,7 @@ public final class ApprovalService {
 
     /** Records the caller's approval of someone else's plan, and shows the plan. */
     public CompletableFuture<Plan> approve(Identity caller, ApprovePlanRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.changePlan(q.getPlanId()), by -> {
             Requests.requestId(q.getRequestId());
             return gate.respond(approvals.approve(q.getPlanId(), by), plan -> plans.view(plan, false));
         });
@@ -34,7 +34,7 @@ public final class ApprovalService {
 
     /** Records that a plan must never be applied, and shows the plan. */
     public CompletableFuture<Plan> reject(Identity caller, RejectPlanRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.changePlan(q.getPlanId()), by -> {
             Requests.requestId(q.getRequestId());
             String reason = Requests.reason(q.getReason(), "a rejection");
             gate.requireLevel(FeatureLevel.REJECTIONS, "rejecting a plan");

@@ -9,8 +9,11 @@ import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.security.RoleGrant;
 import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.request.Requests;
+import dev.rota.coordinator.service.rights.ClusterRights;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
 import dev.rota.wire.operator.v1.AuditEventList;
 import dev.rota.wire.operator.v1.ListAuditEventsRequest;
 import java.time.Instant;
@@ -49,7 +52,7 @@ public final class AuditService {
 
     /** The newest matching events, including the requests that this coordinator has just answered. */
     public CompletableFuture<AuditEventList> list(Identity caller, ListAuditEventsRequest q) {
-        return gate.call(caller, Role.VIEWER, by -> {
+        return gate.call(caller, Role.VIEWER, rights -> rights.clusterIfNamed(q.getCluster()), by -> {
             if (Integer.compareUnsigned(q.getLimit(), MAX_LIMIT) > 0) {
                 throw Requests.usage("at most " + MAX_LIMIT + " audit events can be listed in one request");
             }
@@ -58,14 +61,15 @@ public final class AuditService {
             return recorder.flush()
                     .thenApply(done -> true)
                     .completeOnTimeout(false, FLUSH_SECONDS, TimeUnit.SECONDS)
-                    .thenCompose(flushed -> gate.read(caller, () -> list(q)));
+                    .thenCompose(
+                            flushed -> gate.read(caller, Requirement.NONE, () -> list(q, by, gate.rights(caller))));
         });
     }
 
-    private AuditEventList list(ListAuditEventsRequest q) {
+    private AuditEventList list(ListAuditEventsRequest q, String by, ClusterRights rights) {
         int limit = q.getLimit() == 0 ? DEFAULT_LIMIT : q.getLimit();
         List<AuditEvent> found = state.get().registry().audit().events().values().stream()
-                .filter(e -> matches(q, e))
+                .filter(e -> matches(q, e) && isVisible(e, by, rights))
                 .sorted(Comparator.comparingLong(AuditEvent::sequence))
                 .toList();
         AuditEventList.Builder b =
@@ -111,5 +115,13 @@ public final class AuditService {
                 .setCount(e.count())
                 .setLastAt(TimeCodec.timestamp(e.lastAt()))
                 .build();
+    }
+
+    /** Of the events that concern no cluster, a limited operator sees only their own. */
+    private static boolean isVisible(AuditEvent e, String by, ClusterRights rights) {
+        boolean own = e.origin().actor().equals(by)
+                && RoleGrant.parse(e.origin().role()).isPresent();
+        return rights.hasAll(e.target().clusters())
+                || (own && e.target().clusters().isEmpty());
     }
 }

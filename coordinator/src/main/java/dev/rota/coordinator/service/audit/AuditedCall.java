@@ -118,7 +118,7 @@ public final class AuditedCall {
         Identity who = caller.orElse(null);
         AuditEvent event;
         if (who instanceof Identity.Operator operator) {
-            event = recorder.event(operator.name(), operator.role().label(), source, asked);
+            event = recorder.event(operator.name(), operator.grant().label(), source, asked);
         } else if (who instanceof Identity.Agent agent) {
             event = recorder.event(agent.node(), "agent", source, asked);
         } else if (who instanceof Identity.Coordinator peer) {

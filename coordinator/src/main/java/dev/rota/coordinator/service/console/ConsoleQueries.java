@@ -1,8 +1,11 @@
 package dev.rota.coordinator.service.console;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
+import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.history.RemainingTime;
@@ -19,6 +22,7 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.service.RequestGate;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
 import dev.rota.coordinator.service.view.ApprovalViews;
 import dev.rota.coordinator.service.view.PlanViews;
 import java.time.Duration;
@@ -70,14 +74,16 @@ public final class ConsoleQueries {
 
     /** Completes if a majority confirms that this coordinator leads. */
     public CompletableFuture<Boolean> confirmLeadership(Identity caller) {
-        return gate.read(caller, () -> true);
+        return gate.read(caller, Requirement.NONE, () -> true);
     }
 
     /** The rollouts that are kept, newest first. */
     public CompletableFuture<List<Summary>> history(Identity caller) {
         return gate.read(
                 caller,
+                Requirement.NONE,
                 () -> Lists.reverse(state.get().inOrder()).stream()
+                        .filter(r -> gate.rights(caller).sees(r.plan()))
                         .map(r -> summary(
                                 r.id(),
                                 r.plan(),
@@ -94,10 +100,11 @@ public final class ConsoleQueries {
 
     /** The plans that are newer than their cluster's last rollout and were not rejected, newest first. */
     public CompletableFuture<List<Summary>> openPlans(Identity caller) {
-        return gate.read(caller, () -> {
+        return gate.read(caller, Requirement.NONE, () -> {
             CoordinatorState now = state.get();
             ApprovalPolicy policy = new ApprovalPolicy(state, config);
             return now.plans().values().stream()
+                    .filter(gate.rights(caller)::sees)
                     .filter(p -> now.rollouts().values().stream().noneMatch(r -> supersedes(r, p)))
                     .filter(p -> policy.rejection(p).isEmpty())
                     .sorted(Comparator.comparing(Plan::createdAt).reversed())
@@ -134,7 +141,7 @@ public final class ConsoleQueries {
     }
 
     public CompletableFuture<RolloutContext> context(Identity caller, String rollout) {
-        return gate.read(caller, () -> {
+        return gate.read(caller, rights -> rights.readRollout(rollout), () -> {
             RolloutState r = state.rollout(rollout);
             return new RolloutContext(
                     PlanViews.plan(r.plan(), false),
@@ -147,6 +154,7 @@ public final class ConsoleQueries {
     public CompletableFuture<Boolean> rehearsable(Identity caller, dev.rota.wire.operator.v1.Plan plan) {
         return gate.read(
                 caller,
+                rights -> rights.cluster(plan.getCluster()),
                 () -> plan.getOperation().equals("upgrade")
                         && config.recipes()
                                 .find(plan.getProduct(), plan.getRecipeDigest())
@@ -156,13 +164,17 @@ public final class ConsoleQueries {
 
     /** The release policies, by cluster. */
     public CompletableFuture<Map<String, ReleasePolicy>> policies(Identity caller) {
-        return gate.read(caller, () -> config.releases().policies());
+        return gate.read(
+                caller,
+                Requirement.NONE,
+                () -> Maps.filterKeys(config.releases().policies(), gate.rights(caller)::has));
     }
 
     /** Whether the product's notes are still those that the plan's citations refer to. */
     public CompletableFuture<Boolean> notesUnchanged(Identity caller, dev.rota.wire.operator.v1.Plan plan) {
         return gate.read(
                 caller,
+                rights -> rights.cluster(plan.getCluster()),
                 () -> plan.getBasisMap()
                         .containsValue(PlanBasis.notes(state.get().notes(plan.getProduct()))));
     }
@@ -171,8 +183,37 @@ public final class ConsoleQueries {
     public CompletableFuture<Map<String, SourceText>> notes(Identity caller, String product, Set<String> paths) {
         return gate.read(
                 caller,
+                rights -> rights.readProduct(product),
                 () -> paths.stream()
                         .flatMap(path -> catalogue.note(product, path).stream())
                         .collect(Collectors.toMap(Note::path, text -> text)));
+    }
+
+    public CompletableFuture<Boolean> mayReadLog(Identity caller, String rollout) {
+        return gate.read(
+                caller,
+                rights -> rights.readRollout(rollout),
+                () -> gate.rights(caller).hasAll(state.rollout(rollout).plan().clusters()));
+    }
+
+    /**
+     * What a cluster's page offers.
+     *
+     * @param fetch whether the caller may add to the catalogue of the cluster's product
+     */
+    public record Offers(boolean reload, boolean backup, boolean fetch) {}
+
+    public CompletableFuture<Offers> offers(Identity caller, String cluster) {
+        return gate.read(caller, rights -> rights.cluster(cluster), () -> {
+            String product = config.inventory()
+                    .cluster(cluster)
+                    .map(Inventory.Cluster::recipe)
+                    .orElse("");
+            Optional<Recipe> recipe = config.recipes().find(product);
+            return new Offers(
+                    recipe.flatMap(Recipe::modules).isPresent(),
+                    recipe.filter(r -> r.phases().containsKey(Phase.BACKUP)).isPresent(),
+                    gate.rights(caller).changesProduct(product));
+        });
     }
 }

@@ -2,10 +2,13 @@ package dev.rota.coordinator.service.console;
 
 import dev.rota.contract.Digest;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.TimeCodec;
+import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.ConsoleSession;
 import dev.rota.coordinator.domain.access.ConsoleSessions;
 import dev.rota.coordinator.domain.access.KnownCertificate;
+import dev.rota.coordinator.domain.access.ProviderNames;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
@@ -15,9 +18,11 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.security.RoleGrant;
 import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.access.IdentityService;
 import dev.rota.coordinator.service.request.Requests;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
 import dev.rota.wire.operator.v1.ConsoleLink;
 import dev.rota.wire.operator.v1.CreateConsoleLinkRequest;
 import java.security.SecureRandom;
@@ -63,7 +68,7 @@ public final class SessionService {
     /** Lets one browser sign in with the identity and role of the caller's certificate. */
     public CompletableFuture<ConsoleLink> createLink(
             Identity caller, KnownCertificate certificate, CreateConsoleLinkRequest q) {
-        return gate.call(caller, Role.VIEWER, by -> {
+        return gate.call(caller, Role.VIEWER, Requirement.NONE, by -> {
             Requests.requestId(q.getRequestId());
             if (!q.getTokenSha256().matches("[0-9a-f]{64}")) {
                 throw Requests.usage("expected the SHA-256 of the token as 64 hexadecimal digits");
@@ -127,6 +132,26 @@ public final class SessionService {
         });
     }
 
+    /** Starts a session for a person whom the identity provider has authenticated, and returns its cookie. */
+    public CompletableFuture<String> signIn(Identity.Operator person) {
+        String key = secret();
+        String cookie = key + "." + secret();
+        return change(() -> {
+            members.requireLevel(FeatureLevel.TEAMS, "signing in through an identity provider");
+            Instant now = clock.now().truncatedTo(ChronoUnit.MILLIS);
+            KnownCertificate proof = new KnownCertificate(
+                    person.principal(), person.roleLabel(), now, now.plus(SESSION_LIFETIME), false);
+            put(
+                    "",
+                    sessions()
+                            .with(
+                                    session(Digest.sha256(key), proof, SESSION_LIFETIME)
+                                            .withCookie(members.own(), Digest.sha256(cookie)),
+                                    now));
+            return cookie;
+        });
+    }
+
     /** Continues a session on this coordinator. Empty if that was done before: the browser then has its cookie already. */
     public CompletableFuture<Optional<String>> handOver(String key) {
         String cookie = key + "." + secret();
@@ -164,7 +189,12 @@ public final class SessionService {
                 .find(Digest.sha256(secret), clock.now())
                 .filter(expected)
                 .orElseThrow(() -> new Refusal(Refusal.Kind.DENIED, otherwise));
-        IdentityService.requireNotRevoked(state.get().registry().access(), session.certificate());
+        Access access = state.get().registry().access();
+        if (ProviderNames.valid(session.certificate().principal().name())
+                && access.revocationOf(session.certificate()).isPresent()) {
+            throw new Refusal(Refusal.Kind.DENIED, RefusalCode.REVOKED, "an admin has ended your session");
+        }
+        IdentityService.requireNotRevoked(access, session.certificate());
         return session;
     }
 
@@ -180,7 +210,8 @@ public final class SessionService {
     private static Identity.Operator operator(ConsoleSession session) {
         KnownCertificate certificate = session.certificate();
         return new Identity.Operator(
-                certificate.principal().name(), Role.of(certificate.role()).orElseThrow());
+                certificate.principal().name(),
+                RoleGrant.parse(certificate.role()).orElseThrow());
     }
 
     private <T> CompletableFuture<T> change(Futures.Refusable<T> body) {
@@ -196,7 +227,8 @@ public final class SessionService {
                 new Entry.RegistryChanged(requestId, "", state.get().registry().with(changed)));
     }
 
-    private String secret() {
+    /** A random value that cannot be guessed. */
+    public String secret() {
         byte[] bytes = new byte[SECRET_BYTES];
         random.nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);

@@ -28,18 +28,30 @@ public final class RehearsalService {
     }
 
     public CompletableFuture<Rehearsal> start(Identity caller, StartRehearsalRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
-            Requests.requestId(q.getRequestId());
-            return gate.respond(commands.start(q.getRequestId(), q.getPlanId(), q.getNode(), by), this::view);
-        });
+        return gate.call(
+                caller,
+                Role.OPERATOR,
+                rights -> {
+                    rights.changePlan(q.getPlanId());
+                    if (!q.getNode().isEmpty()) {
+                        rights.node(q.getNode());
+                    }
+                },
+                by -> {
+                    Requests.requestId(q.getRequestId());
+                    return gate.respond(commands.start(q.getRequestId(), q.getPlanId(), q.getNode(), by), this::view);
+                });
     }
 
     public CompletableFuture<Rehearsal> get(Identity caller, GetRehearsalRequest q) {
-        return gate.read(caller, () -> view(RehearsalLookup.newest(state, q.getSubject())));
+        return gate.read(
+                caller,
+                rights -> rights.rehearsal(q.getSubject()),
+                () -> view(RehearsalLookup.newest(state, q.getSubject())));
     }
 
     public CompletableFuture<Rehearsal> cancel(Identity caller, CancelRehearsalRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.rehearsal(q.getSubject()), by -> {
             Requests.requestId(q.getRequestId());
             return gate.respond(commands.cancel(q.getRequestId(), q.getSubject(), by), this::view);
         });
@@ -47,7 +59,7 @@ public final class RehearsalService {
 
     /** Needs an admin and a reason. */
     public CompletableFuture<Rehearsal> override(Identity caller, OverrideRehearsalRequest q) {
-        return gate.call(caller, Role.ADMIN, by -> {
+        return gate.call(caller, Role.ADMIN, rights -> rights.rehearsal(q.getSubject()), by -> {
             Requests.requestId(q.getRequestId());
             Requests.text("a reason", q.getReason(), Requests.MAX_TEXT);
             if (q.getReason().isBlank()) {

@@ -16,6 +16,7 @@ import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.request.Requests;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
 import dev.rota.coordinator.service.view.ReviewViews;
 import dev.rota.wire.operator.v1.GetReviewRequest;
 import dev.rota.wire.operator.v1.RecordReviewRequest;
@@ -45,7 +46,7 @@ public final class ReviewService {
     }
 
     public CompletableFuture<ReleaseReview> get(Identity caller, GetReviewRequest q) {
-        return gate.read(caller, () -> {
+        return gate.read(caller, rights -> rights.readProduct(q.getProduct()), () -> {
             ReviewFacts facts = facts(q.getAssumeList());
             return view(
                     q.getProduct(),
@@ -54,13 +55,13 @@ public final class ReviewService {
     }
 
     public CompletableFuture<ReleaseReview> record(Identity caller, RecordReviewRequest q) {
-        return gate.call(caller, Role.OPERATOR, by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.changeProduct(q.getProduct()), by -> {
             NotesReview.Verdict verdict = verdict(q);
             gate.requireLeader();
             members.requireCurrentLevel("recording a review");
             boolean admin = caller instanceof Identity.Operator operator
                     && operator.role().includes(Role.ADMIN);
-            return gate.read(caller, () -> unchanged(q)).thenCompose(reading -> {
+            return gate.read(caller, Requirement.NONE, () -> unchanged(q)).thenCompose(reading -> {
                 var review = new NotesReview(
                         q.getProduct(),
                         reading.hop().from(),

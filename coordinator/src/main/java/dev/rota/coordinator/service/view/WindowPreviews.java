@@ -15,6 +15,7 @@ import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Runs;
 import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.StandingScript;
+import dev.rota.coordinator.service.rights.ClusterRights;
 import dev.rota.wire.operator.v1.PreviewedOpening;
 import dev.rota.wire.operator.v1.WindowPreview;
 import java.time.Instant;
@@ -45,10 +46,16 @@ public final class WindowPreviews {
      * @param cluster the only cluster to include; empty for all
      */
     public WindowPreview of(
-            Calendar calendar, Collection<Window> windows, Optional<String> cluster, int count, Instant now) {
+            Calendar calendar,
+            Collection<Window> windows,
+            Optional<String> cluster,
+            ClusterRights rights,
+            int count,
+            Instant now) {
         List<Planned> planned = state.get().inOrder().stream()
                 .filter(r -> !r.status().ended()
                         && cluster.filter(c -> !c.equals(r.plan().cluster())).isEmpty())
+                .filter(r -> rights.sees(r.plan()))
                 .map(r -> new Planned(r, forecasts.of(r, calendar)))
                 .toList();
         WindowPreview.Builder b = WindowPreview.newBuilder().setNow(TimeCodec.timestamp(now));
@@ -58,7 +65,12 @@ public final class WindowPreviews {
                     .setOpening(CalendarViews.opening(p.window(), p.opening()))
                     .addAllFreezes(p.freezes())
                     .setFrozen(p.frozen())
-                    .addAllScripts(p.frozen() ? List.of() : scripts(calendar, p, cluster, now))
+                    .addAllScripts(
+                            p.frozen()
+                                    ? List.of()
+                                    : scripts(calendar, p, cluster, now).stream()
+                                            .filter(rights::seesRun)
+                                            .toList())
                     .addAllWork(p.frozen() ? List.of() : work(planned, p)));
         }
         planned.stream()

@@ -7,6 +7,7 @@ import java.util.Map;
  * What surrounds every page of a signed-in operator.
  *
  * @param mayOperate whether buttons are enabled; the services decide what is permitted
+ * @param limited whether the role applies only in some clusters
  * @param otherConsoles the origins of the other coordinators' consoles, by name
  * @param target the page's own path and query
  */
@@ -14,6 +15,7 @@ public record Frame(
         String user,
         String role,
         boolean mayOperate,
+        boolean limited,
         String csrf,
 
         String coordinator,

@@ -27,6 +27,10 @@ public final class Links {
         return "/rollouts/" + encode(id);
     }
 
+    public static String run(String id) {
+        return "/runs/" + encode(id);
+    }
+
     public static String node(String rollout, String node) {
         return with(rollout(rollout), "node", node) + "#steps";
     }

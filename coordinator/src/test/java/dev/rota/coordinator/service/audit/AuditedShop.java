@@ -6,6 +6,7 @@ import dev.rota.coordinator.grpc.audit.AuditInterceptor;
 import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.grpc.operator.ShopCalls;
 import dev.rota.coordinator.grpc.transport.Callers;
+import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.Shop;
@@ -62,7 +63,8 @@ final class AuditedShop implements AutoCloseable {
     private volatile Identity caller = ADA;
     private int requests;
 
-    AuditedShop(Path directory, UnaryOperator<String> recipe, ClusterChecks checks) throws Exception {
+    AuditedShop(Path directory, UnaryOperator<String> recipe, ClusterChecks checks)
+            throws IOException, JournalException {
         shop = new Shop(directory, recipe, checks);
         Coordinator c = shop.coordinator();
         recorder = new AuditRecorder(
@@ -75,7 +77,7 @@ final class AuditedShop implements AutoCloseable {
         c.startScripts(shop.operations());
         trail = new AuditTrail(recorder, c.stateReader());
         OperatorApi api = ShopCalls.api(shop);
-        RequestGate gate = new RequestGate(c.reads(), c.members(), Runnable::run);
+        RequestGate gate = new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), Runnable::run);
         ApprovalCommands approvals = new ApprovalCommands(c.stateReader(), c.config(), c.proposer(), c.clock());
         ReviewCommands reviews = new ReviewCommands(
                 c.stateReader(), c.config(), c.revisions(), c.agents(), shop.catalogue()::notes, c.proposer());

@@ -43,6 +43,7 @@ class BackupTest {
                 SERVER, "fail copy FAILS_BEFORE_EFFECT; rota upgrade shop --to 2.0 --apply; settle", s -> {
                     assertThat(s.rollouts()).containsExactly("shop-1 held");
                     assertThat(s.world().shop().servers()).allMatch(server -> server.running == 2 && !server.drained);
+                    assertThat(s.output("rota recover shop --all")).doesNotContain("full stop of the rollout");
                     s.run("rota rollouts retry shop", "settle");
                     assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
                 });

@@ -145,15 +145,15 @@ final class OperatorWorld extends Site {
                 Optional.empty(),
                 rehearsal);
         return new ClusterConfig.Settings(
-                inventory,
-                ShopRecipe.of(traits, revision),
-                new ExternalMonitoring(
-                        commands.onLeader(process),
-                        Map.of(ShopRecipe.NAME, checks),
-                        ShopCommands.ofCoordinators(),
-                        ReviewRule.OPTIONAL),
-                source.settings(policy),
-                copies());
+                        inventory,
+                        ShopRecipe.of(traits, revision),
+                        new ExternalMonitoring(
+                                commands.onLeader(process),
+                                Map.of(ShopRecipe.NAME, checks),
+                                ShopCommands.ofCoordinators(),
+                                ReviewRule.OPTIONAL),
+                        source.settings(policy))
+                .with(copies());
     }
 
     @Override

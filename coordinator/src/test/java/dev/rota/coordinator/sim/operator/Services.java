@@ -37,7 +37,7 @@ record Services(
         c.startScripts(operations);
         OperatorApi api =
                 OperatorWiring.create(c, operations, catalogue, artifacts, direct, Duration.ofSeconds(5), "1");
-        RequestGate gate = new RequestGate(c.reads(), c.members(), direct);
+        RequestGate gate = new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), direct);
         ReviewCommands reviews =
                 new ReviewCommands(state, c.config(), c.revisions(), c.agents(), catalogue::notes, c.proposer());
         return new Services(

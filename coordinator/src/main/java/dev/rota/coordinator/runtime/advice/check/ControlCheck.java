@@ -129,8 +129,12 @@ public record ControlCheck(RolloutCommands commands, RecipeAdoption adoption) {
     }
 
     private static boolean hasFullStopAhead(RolloutState r) {
-        return r.plan().hops().stream()
-                .anyMatch(hop -> hop.mode() == Mode.FULL_STOP && r.plan().endOf(hop) > r.batch());
+        // The copies come last, when the service is up again.
+        boolean onlyCopiesLeft = r.plan().batches().stream().skip(r.batch()).allMatch(batch -> batch.has(Phase.COPY));
+        return !onlyCopiesLeft
+                && r.plan().hops().stream()
+                        .anyMatch(
+                                hop -> hop.mode() == Mode.FULL_STOP && r.plan().endOf(hop) > r.batch());
     }
 
     /** Announces the restores that are still to come, in the plan or in the rollback of a turn. */
