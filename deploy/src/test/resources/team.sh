@@ -79,7 +79,8 @@ for node in w1:pages t1:talk; do
     rota-agent run --config "$name/agent.yaml" > "$name.log" 2>&1 &
 done
 eventually grep -q 'Listening on' keycloak.log
-eventually rota restart chat --apply --wait
+eventually grep -q 'connected to' t1.log
+rota restart chat --mode full-stop --apply --wait
 echo "$console" > ready.new && mv ready.new ready
 until [ -e "done" ]; do sleep 0.2; done
 

@@ -103,7 +103,7 @@ class SingleSignOnIT {
         browser.open(console + "/scripts");
         browser.type(
                 "textarea",
-                "name: weekly\nsteps:\n  - manual: Tell the editors.\n  - restart: {cluster: wiki, stabel: 0s}");
+                "name: weekly\nsteps:\n  - manual: Tell the editors.\n  - restart: {cluster: wiki, mode: full-stop, stabel: 0s}");
         browser.follow("#run-script");
         assertThat(browser.text("#checked")).contains("Line 4", "stabel");
         browser.script(

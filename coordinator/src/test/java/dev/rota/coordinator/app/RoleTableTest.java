@@ -1,5 +1,4 @@
 package dev.rota.coordinator.app;
-import java.security.cert.CertificateException;
 
 import static dev.rota.coordinator.app.RoleTable.methods;
 import static dev.rota.coordinator.app.RoleTable.name;
@@ -18,6 +17,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,8 @@ final class RoleTableTest {
 
     /** {@link ClusterRightsTest} also makes the calls about rollouts and runs that exist. */
     @Test
-    void aLimitedCertificateGetsExactlyTheStatedScope() throws IOException, CertificateException, ReflectiveOperationException {
+    void aLimitedCertificateGetsExactlyTheStatedScope()
+            throws IOException, CertificateException, ReflectiveOperationException {
         try (Installation site = new Installation(directory, "c1")) {
             String leader = site.leader();
             site.issue("chat-admin", "admin:chat");

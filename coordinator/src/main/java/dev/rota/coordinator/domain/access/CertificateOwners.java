@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.access;
 
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import java.util.Map;
 
 /**
@@ -22,7 +23,8 @@ public record CertificateOwners(Map<String, String> accounts) {
         if (person(a).equalsIgnoreCase(person(b))) {
             return Relation.SAME;
         }
-        if (ProviderNames.valid(a) == ProviderNames.valid(b)) {
+        boolean automatic = a.equals(ReleasePolicy.AUTHOR) || b.equals(ReleasePolicy.AUTHOR);
+        if (automatic || ProviderNames.valid(a) == ProviderNames.valid(b)) {
             return Relation.DIFFERENT;
         }
         return accounts.containsKey(ProviderNames.valid(a) ? b : a) ? Relation.DIFFERENT : Relation.UNKNOWN;

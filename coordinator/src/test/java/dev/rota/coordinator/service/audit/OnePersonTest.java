@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.coordinator.domain.access.CertificateOwners;
+import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.JournalException;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,5 +64,11 @@ class OnePersonTest {
                 assertThatThrownBy(() -> site.approve(second, plan)).hasMessageStartingWith("PERMISSION_DENIED");
             }
         }
+    }
+
+    @Test
+    void anAccountMayApproveWhatAPolicyPlanned() {
+        assertThat(CertificateOwners.NONE.compare(ReleasePolicy.AUTHOR, "oidc:dev"))
+                .isEqualTo(CertificateOwners.Relation.DIFFERENT);
     }
 }
