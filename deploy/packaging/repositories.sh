@@ -45,7 +45,7 @@ add_package() {
 }
 
 index_apt() (
-    cd "$1"
+    cd "$1" || exit
     local architectures architecture index
     architectures=$(for file in pool/*.deb; do dpkg-deb --field "$file" Architecture; done | sort -u | xargs)
     rm -rf dists

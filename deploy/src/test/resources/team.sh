@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Keycloak, and a coordinator with the clusters wiki and chat. Writes the console's address to "ready", and ends when "done" exists.
 # Needs KEYCLOAK, PORT and PORTS.
-trap 'for pid in $(jobs -p); do kill "$pid" || true; done; wait; tail -n 20 ./*.log' EXIT
+trap 'jobs -p | xargs -r kill || true; wait; tail -n 20 ./*.log' EXIT
 console=https://127.0.0.1:${PORTS[1]}
 issuer=http://127.0.0.1:${PORTS[2]}/realms/company
 

@@ -42,16 +42,16 @@ public final class RestoreSetupCommand implements Callable<Integer> {
             paramLabel = "NODE|SNAPSHOT",
             description =
                     "A node, for its newest copy, or one snapshot. Default: the nodes whose copies were made on a host of this name.")
-    private List<String> chosen = List.of();
+    List<String> chosen = List.of();
 
     @Option(names = "--repository", required = true, paramLabel = "REPOSITORY", description = "The restic repository.")
-    private String repository = "";
+    String repository = "";
 
     @Option(
             names = "--secrets",
             paramLabel = "FILE",
             description = "The file with its password and credentials. Default: /etc/rota/restic.env.")
-    private Path secrets = ResticSecrets.DEFAULT_FILE;
+    Path secrets = ResticSecrets.DEFAULT_FILE;
 
     @Spec
     private CommandSpec spec;

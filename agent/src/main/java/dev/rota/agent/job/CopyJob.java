@@ -78,7 +78,7 @@ record CopyJob(
             if (phase == Phase.COPY) {
                 copy(facts);
             } else {
-                prepare(deadline, facts);
+                prepare(deadline);
             }
             return null;
         });
@@ -118,7 +118,7 @@ record CopyJob(
         }
     }
 
-    private void prepare(Deadline deadline, Map<String, String> facts) throws IOException, InterruptedException {
+    private void prepare(Deadline deadline) throws IOException, InterruptedException {
         if (order.getCopy().getRequired()) {
             store().test(order.getCopy().getRepository());
         }

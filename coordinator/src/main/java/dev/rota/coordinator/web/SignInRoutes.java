@@ -92,7 +92,7 @@ final class SignInRoutes {
                                 + ATTEMPT_SECONDS + ATTRIBUTES);
     }
 
-    /** Starts the session of a person who returns from the identity provider. The provider accepts each code only once. */
+    /** Starts the session of a user who returns from the identity provider. The provider accepts each code only once. */
     Reply returnFromProvider(Exchange exchange) throws Refusal {
         Matcher cookie = ATTEMPT.matcher(exchange.cookie(ATTEMPT_COOKIE));
         boolean begunHere = cookie.matches();

@@ -132,7 +132,7 @@ public final class SessionService {
         });
     }
 
-    /** Starts a session for a person whom the identity provider has authenticated, and returns its cookie. */
+    /** Starts a session for a user whom the identity provider has authenticated, and returns its cookie. */
     public CompletableFuture<String> signIn(Identity.Operator person) {
         String key = secret();
         String cookie = key + "." + secret();
