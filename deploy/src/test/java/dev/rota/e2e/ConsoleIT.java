@@ -154,11 +154,12 @@ class ConsoleIT {
     private String createPlan() {
         admin.follow("#cluster-shop");
         admin.type("[name=to]", "1.1");
-        assertThat(admin.text("form .command")).isEqualTo("rota plan shop --to 1.1");
+        assertThat(admin.text("form[action$=plan] .command")).isEqualTo("rota plan shop --to 1.1");
         admin.type("[name=on-failure]", "hold");
         admin.click("form summary");
         admin.type("[name=stable]", "1s");
-        assertThat(admin.text("form .command")).isEqualTo("rota plan shop --to 1.1 --on-failure hold --stable 1s");
+        assertThat(admin.text("form[action$=plan] .command"))
+                .isEqualTo("rota plan shop --to 1.1 --on-failure hold --stable 1s");
         assertSound(admin);
         admin.follow("#create-plan");
         assertThat(admin.text("h1")).as(admin.text("main")).isEqualTo("Plan for shop soft");

@@ -78,7 +78,7 @@ class SignedRepositoriesIT {
             assertThat(host.sh("""
     cd /shared/repository
     refused() { if "$@"; then exit 1; fi; }
-    attempt() { dnf clean all; dnf -y --setopt=install_weak_deps=0 install "$@" rota; }
+    attempt() { dnf clean all; dnf -y --setopt=plugins=0 --setopt=install_weak_deps=0 install "$@" rota; }
     package=$(echo rpm/rota-99.0.2-*.rpm)
     # The RPM database of a Debian host does not know the host's libraries.
     { printf '%s\\n' 'Name: base' 'Version: 1' 'Release: 1' 'Summary: s' 'License: none'
