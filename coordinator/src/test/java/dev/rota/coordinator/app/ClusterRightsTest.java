@@ -271,6 +271,10 @@ final class ClusterRightsTest {
         assertThat(RoleTable.call(channel, OperatorGrpc.getReadLogsMethod(), Map.of("rollout", "'chat-1'"))
                         .denied())
                 .isTrue();
+        assertThat(RoleTable.call(channel, OperatorGrpc.getReadLogsMethod(), Map.of("rollout", "'wiki'"))
+                        .status()
+                        .getCode())
+                .isEqualTo(Status.Code.NOT_FOUND);
         assertThat(RoleTable.call(channel, OperatorGrpc.getGetCalendarMethod(), Map.of())
                         .text())
                 .contains("shared");

@@ -66,7 +66,8 @@ public final class IdentitiesCommand extends CommandGroup {
                             .setReason(reason)
                             .build());
             ExitCode done = context().show(revoked, AccessView::identities);
-            if (revoked.getIdentitiesList().stream().noneMatch(KnownIdentity::hasExpiresAt)) {
+            boolean account = name.startsWith("oidc:");
+            if (!account && revoked.getIdentitiesList().stream().noneMatch(KnownIdentity::hasExpiresAt)) {
                 context()
                         .console()
                         .note("warning: Rota has not seen a certificate of " + name

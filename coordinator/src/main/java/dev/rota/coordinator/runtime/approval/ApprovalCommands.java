@@ -62,7 +62,8 @@ public final class ApprovalCommands {
                 throw new Refusal(
                         Refusal.Kind.DENIED,
                         RefusalCode.OWN_PLAN,
-                        by + " created plan " + id + " and cannot approve it; another operator must run"
+                        (by.equalsIgnoreCase(plan.createdBy()) ? by : by + ", as " + plan.createdBy() + ",")
+                                + " created plan " + id + " and cannot approve it; another operator must run"
                                 + " 'rota plan approve " + id + "'");
             }
             if (!policy.revocationOf(by).equals(known)) {

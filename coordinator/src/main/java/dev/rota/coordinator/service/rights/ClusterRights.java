@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipes;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -140,17 +141,17 @@ public final class ClusterRights {
     }
 
     public void readRollout(String reference) throws Refusal {
-        var unused = visible(reference, () -> state.rollout(reference).plan());
+        var unused = rollout(reference);
     }
 
     /** Also needed for its logs, which have the output of every node that it touches. */
     public void changeRollout(String reference) throws Refusal {
-        hosts(visible(reference, () -> state.rollout(reference).plan()));
+        hosts(rollout(reference));
     }
 
     /** A rollout's evidence counts for every cluster of its product. */
     public void changeEvidence(String rollout) throws Refusal {
-        changeProduct(visible(rollout, () -> state.rollout(rollout).plan()).product());
+        changeProduct(rollout(rollout).product());
     }
 
     public void newPlan(CreatePlanRequest q) throws Refusal {
@@ -208,9 +209,10 @@ public final class ClusterRights {
     /** A script that is not {@code complete} lacks its invalid steps, and is only checked. */
     public void script(Script script, boolean complete) throws Refusal {
         require(!runsOnCoordinator(script), "the script runs a command on the coordinator");
-        require(
-                affected(script).stream().allMatch(this::has),
-                "the script names another cluster, or patches hosts that others share");
+        for (String cluster : script.clusters()) {
+            cluster(cluster);
+        }
+        require(affected(script).stream().allMatch(this::has), "the script patches hosts that other clusters share");
         require(!complete || !script.clusters().isEmpty(), "the script works on none of them");
         for (Script.Step step : script.allSteps()) {
             Optional<Inventory.Cluster> fetching =
@@ -268,14 +270,14 @@ public final class ClusterRights {
     }
 
     public void calendarEntry(Collection<String> clusters) throws Refusal {
-        require(hasAll(clusters), "this window or freeze applies to other clusters too");
+        require(hasAll(clusters), "must limit a window or freeze to those with --cluster");
     }
 
     /** For replacing or removing the window of that name, if there is one. */
     public void windowName(String name) throws Refusal {
         var window = state.get().calendar().windows().get(name);
         if (window != null) {
-            calendarEntry(window.scope().clusters());
+            require(hasAll(window.scope().clusters()), "the existing window " + name + " is for other clusters");
         }
     }
 
@@ -283,7 +285,7 @@ public final class ClusterRights {
     public void freezeName(String name) throws Refusal {
         var freeze = state.get().calendar().freezes().get(name);
         if (freeze != null) {
-            calendarEntry(freeze.scope().clusters());
+            require(hasAll(freeze.scope().clusters()), "the existing freeze " + name + " is for other clusters");
         }
     }
 
@@ -362,5 +364,16 @@ public final class ClusterRights {
     /** The clusters of the inventory on which the operator has rights. */
     public List<Inventory.Cluster> clusters() {
         return inventory.clusters().stream().filter(c -> has(c.name())).toList();
+    }
+
+    private Plan rollout(String reference) throws Refusal {
+        boolean withoutRollouts = has(reference)
+                && state.get().rollouts().values().stream()
+                        .noneMatch(r -> r.plan().cluster().equals(reference));
+        if (limited() && withoutRollouts) {
+            throw new Refusal(
+                    Refusal.Kind.NOT_FOUND, RefusalCode.NO_ROLLOUT, "cluster " + reference + " has no rollout");
+        }
+        return visible(reference, () -> state.rollout(reference).plan());
     }
 }
