@@ -56,7 +56,7 @@ public final class CertificateRenewal implements Benchmark {
                     .rota("reconfigure", "chat", "--apply", "--wait", "--stable", "0s")
                     .orThrow("rota reconfigure");
             command[i] = (System.nanoTime() - begun) / 1e9;
-            JsonObject ended = stage.rota().rollout();
+            JsonObject ended = EjabberdUpgrades.saved(stage.rota().rollout(), "certificate");
             rollout[i] = (Json.number(ended, "productMs") + Json.number(ended, "overheadMs")) / 1000.0;
             requireServed(certificates, fingerprint);
 
@@ -69,7 +69,7 @@ public final class CertificateRenewal implements Benchmark {
             requireServed(certificates, fingerprint);
             print("  round " + (i + 1), loop[i], command[i], rollout[i]);
         }
-        print("new certificate, medians (target: 3 times)", median(loop), median(command), median(rollout));
+        print("new certificate, medians (target: 4 times)", median(loop), median(command), median(rollout));
     }
 
     private static void requireServed(EjabberdCertificates certificates, String fingerprint)

@@ -29,7 +29,8 @@ final class ExtensionReader {
                 root.get("hot_fixes").map(node -> new QueryReader(templates).each(node, "name", "digest", "place")),
                 root.get("needless").map(node -> PathReader.items(node, MAX_NEEDLESS)).orElse(List.of()).stream()
                         .map(item -> needless(item.map()))
-                        .toList());
+                        .toList(),
+                root.get("test_drained").map(YamlNode::bool).orElse(false));
     }
 
     private TestAccountCommands testAccount(YamlMap map, List<Recipe.SmokeTest> smoke) {

@@ -77,6 +77,7 @@ final class RecipeReader {
                 "hazards",
                 "manual",
                 "full_stop",
+                "test_drained",
                 "downgrade",
                 "shared_data",
                 "parameters",

@@ -166,6 +166,7 @@ members: {run: [sh, "${script.node}", members], each: '^(?<member>\S+@\S+)$'}
 replicas: {run: [sh, "${script.node}", sizes], each: '^(?<name>[^=\s]+)=(?<value>.+)$'}
 health:
   - run: [sh, "${script.node}", health]
+test_drained: true
 smoke:
   - title: stored data
     run: [sh, "${script.smoke}", data]

@@ -138,6 +138,7 @@ survey:
   each: '^(?<name>\w+)=(?<value>.*)$'
 health:
   - {http: {get: "${url}/api/v4/system/ping", expect: ['"status": ?"OK"']}}
+test_drained: true
 smoke:
   - title: database and file store
     http: {get: "${url}/api/v4/system/ping?get_server_status=true", expect: ['"status": ?"OK"']}

@@ -19,6 +19,7 @@ members:   {http: {get: "${url}/members"}, each: '^(?<member>\S+)$'}
 replicas:  {http: {get: "${url}/replicas"}, each: '^(?<name>\S+) (?<value>\d+)$'}
 health:
   - http: {get: "${url}/ready"}
+test_drained: true
 smoke:
   - title: read a key
     http: {get: "${url}/kv/rota-smoke", status: [200, 404]}

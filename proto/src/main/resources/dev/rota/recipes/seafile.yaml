@@ -150,6 +150,7 @@ health:
   - {process: {command: '(^|/)seaf-server( |$)'}}
   - {process: {command: 'gunicorn:? .*seahub|seafevents\.background_tasks'}}
   - {run: [sh, -c, '[ -z "$0" ] || exec sh "$1" -fsS --max-time 10 -o /dev/null "$0/api2/ping/"', "${url}", "${script.curl}"]}
+test_drained: true
 smoke:
   - title: login page
     when: {url: .+}

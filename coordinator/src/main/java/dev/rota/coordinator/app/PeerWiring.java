@@ -58,7 +58,13 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
         ScheduledExecutorService membership = thread(resources);
         repeat(membership, addresses::update, LOOK_SECONDS);
         repeat(thread, care::reconcile, LOOK_SECONDS);
-        repeat(membership, configurations::poll, COMPARE_SECONDS);
+        repeat(
+                membership,
+                () -> {
+                    var unused = configurations.poll();
+                },
+                COMPARE_SECONDS);
+        coordinator.members().pollWith(configurations::poll);
         repeat(membership, configurations::pollFeatureLevels, LOOK_SECONDS);
         repeat(
                 thread,

@@ -71,6 +71,9 @@ public final class FeatureLevel {
     /** The first level whose coordinators admit roles that are limited to clusters, and people from an identity provider. */
     public static final int TEAMS = 10;
 
+    /** The first level that stores a full stop whose nodes are watched after their return to service. */
+    public static final int EARLY_RETURN = 10;
+
     /** The highest level that this version supports. */
     public static final int SUPPORTED = COMMANDS;
 

@@ -33,6 +33,7 @@ final class DefaultsReader {
             "retries",
             "retry-backoff",
             "defer-finalize",
+            "watch-drained",
             "before-turn",
             "while-stopped",
             "after-turn");
@@ -67,6 +68,7 @@ final class DefaultsReader {
                 get("retries").map(n -> n.integer(0, FailurePolicy.MAX_RETRIES)),
                 time("retry-backoff", Duration.ofMillis(1), FailurePolicy.MAX_PAUSE),
                 get("defer-finalize").map(YamlNode::bool).orElse(false),
+                get("watch-drained").map(YamlNode::bool).orElse(false),
                 TurnCommands.of(phase -> get(phase.label())
                         .map(ConfigReader::name)
                         .filter(name -> !name.equals(CommandDefinition.NONE))

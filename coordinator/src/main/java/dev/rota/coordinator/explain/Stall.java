@@ -65,8 +65,10 @@ public record Stall(Instant since, Optional<String> node, Optional<Phase> phase,
         GateStrategy gate = GateStrategy.of(g.purpose());
         return Optional.of(new Stall(
                 g.trace().flips() == 0
-                        ? gate.limit(s, g)
-                        : gate.limit(s, g).plus(gate.longestFailure(s.plan())).plus(gate.stable(s.plan())),
+                        ? gate.limit(s, node, g)
+                        : gate.limit(s, node, g)
+                                .plus(gate.longestFailure(s.plan()))
+                                .plus(gate.stable(s, node, g)),
                 Optional.of(node),
                 Optional.of(g.phase()),
                 "the " + g.purpose().label() + " gate of " + node));

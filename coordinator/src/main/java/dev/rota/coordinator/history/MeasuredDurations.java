@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Plan.HealthCheck;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.layout.DurationBounds;
 import dev.rota.coordinator.rollout.state.GatePurpose;
@@ -159,9 +160,15 @@ public final class MeasuredDurations {
         if (step.gate().filter(g -> g == GatePurpose.VERIFY).isEmpty() || !forward(step)) {
             return Optional.empty();
         }
+        HealthCheck check = r.plan().batches().get(step.batch()).lane(step.node()).stream()
+                .flatMap(lane -> lane.steps().stream())
+                .filter(planned -> planned.phase() == Phase.VERIFY)
+                .map(Plan.PlannedStep::check)
+                .findFirst()
+                .orElse(HealthCheck.STABLE);
         Duration more = Duration.between(step.startedAt(), step.finishedAt())
-                .minus(r.plan().gate().initial())
-                .minus(r.plan().gate().stable());
+                .minus(check.initial(r.plan().gate()))
+                .minus(check.stable(r.plan().gate()));
         return Optional.of(more.isNegative() ? Duration.ZERO : more);
     }
 

@@ -84,7 +84,10 @@ public final class RemainingTime {
         if (holder.isPresent()
                 && holder.get() instanceof NodeState.Gating g
                 && GateStrategy.of(g.purpose()).progress(rollout, g).isPresent()) {
-            Duration left = Duration.between(now, GateStrategy.of(g.purpose()).notBefore(rollout, g));
+            Duration left = Duration.between(
+                    now,
+                    GateStrategy.of(g.purpose())
+                            .notBefore(rollout, TurnGates.pending(rollout).orElseThrow(), g));
             return left.isNegative() ? Duration.ZERO : left;
         }
         return holder.isPresent() ? TurnGates.checkpoint(rollout).observation() : Duration.ZERO;

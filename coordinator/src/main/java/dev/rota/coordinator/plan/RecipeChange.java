@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
+import dev.rota.coordinator.domain.plan.Plan.HealthCheck;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.Reconfiguration;
@@ -104,7 +105,7 @@ public final class RecipeChange {
                 lane.node(),
                 lane.steps().stream()
                         .map(step -> spec(step)
-                                .filter(s -> !step.isBackupCheck())
+                                .filter(s -> !step.isBackupCheck() && step.check() != HealthCheck.WATCH)
                                 .map(s -> new PlannedStep(
                                         step.phase(),
                                         s.on(),
@@ -112,7 +113,8 @@ public final class RecipeChange {
                                         true,
                                         step.estimate(),
                                         step.back(),
-                                        step.undo()))
+                                        step.undo(),
+                                        step.check()))
                                 .orElse(step))
                         .toList());
     }

@@ -158,6 +158,7 @@ public final class Coordinator implements AutoCloseable {
     private final Forecasts forecasts;
     private final PlanPreconditions preconditions;
     private final AdmissionCheck admission;
+    private final PlanSurveys surveys;
     private final PolicyConditions policies;
     private final RolloutCommands rollouts;
     private final CalendarChanges calendar;
@@ -341,7 +342,7 @@ public final class Coordinator implements AutoCloseable {
         this.advanceChecks = new AdvanceChecks(
                 state, config, agents, proposer, standingScripts, dispatcher::stageAhead, post, clock);
         Trigger surveyed = new Trigger();
-        PlanSurveys surveys =
+        this.surveys =
                 new PlanSurveys(agents, observer, agentQueries, replica::term, clock, () -> post.execute(surveyed));
         this.admission = new AdmissionCheck(
                 state,
@@ -451,7 +452,10 @@ public final class Coordinator implements AutoCloseable {
                 preconditions,
                 new WindowBindings(state, revisions),
                 forecasts,
-                dispatcher::announce,
+                (plan, seen) -> {
+                    surveys.planned(plan, seen);
+                    dispatcher.announce(plan);
+                },
                 clock,
                 notes,
                 planning,

@@ -146,8 +146,9 @@ public final class DoctorService {
         List<CompletableFuture<ServiceDoctor.Result>> results = Stream.concat(
                         surveys.stream(), clusters.stream().map(copies::examine))
                 .toList();
-        CompletableFuture<Diagnosis.Builder> found =
-                gate.respond(CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new)), done -> {
+        CompletableFuture<Void> answered = CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<Diagnosis.Builder> found = gate.respond(
+                cluster.isEmpty() ? CompletableFuture.allOf(answered, failover.askCoordinators()) : answered, done -> {
                     Diagnosis.Builder b = Futures.unchecked(() -> diagnose(cluster)).toBuilder();
                     results.stream().map(CompletableFuture::join).forEach(result -> {
                         result.findings().forEach(f -> b.addProblems(problem(f)));

@@ -89,6 +89,10 @@ public final class RequestGate {
         if (!options.selection().equals(NodeSelection.ALL) || options.deferFinalize()) {
             requireLevel(FeatureLevel.OUTCOMES, "each of --nodes, --exclude and --defer-finalize");
         }
+        if (options.watchDrained()) {
+            requireLevel(
+                    FeatureLevel.EARLY_RETURN, "--watch-drained, which is what every full stop does below that level,");
+        }
         if (!options.commands().isEmpty()) {
             requireLevel(FeatureLevel.COMMANDS, "each of --before-turn, --while-stopped and --after-turn");
         }

@@ -72,7 +72,9 @@ public final class RolloutService {
         return gate.call(caller, Role.OPERATOR, rights -> rights.changePlan(q.getPlanId()), by -> {
             requestId(q.getRequestId());
             requireAdminForRota(caller, () -> state.plan(q.getPlanId()));
-            return gate.respond(rollouts.apply(q.getRequestId(), q.getPlanId(), by, !q.getNoWait()), this::view);
+            return gate.respond(
+                    rollouts.apply(q.getRequestId(), q.getPlanId(), by, !q.getNoWait(), q.getJustPlanned()),
+                    this::view);
         });
     }
 

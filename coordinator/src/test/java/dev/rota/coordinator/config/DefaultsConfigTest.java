@@ -86,6 +86,7 @@ final class DefaultsConfigTest {
                         Optional.of(2),
                         seconds(5),
                         true,
+                        false,
                         TurnCommands.NONE));
     }
 

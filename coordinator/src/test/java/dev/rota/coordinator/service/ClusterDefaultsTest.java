@@ -51,6 +51,7 @@ final class ClusterDefaultsTest {
             Optional.of(3),
             Optional.empty(),
             true,
+            false,
             TurnCommands.NONE);
 
     private Shop shop;
@@ -117,6 +118,7 @@ final class ClusterDefaultsTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                false,
                 false,
                 TurnCommands.named("flush", "compact", "warm"));
         Function<CreatePlanRequest.Builder, TurnCommands> inherited =

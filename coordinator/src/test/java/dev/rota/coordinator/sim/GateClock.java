@@ -84,12 +84,13 @@ final class GateClock {
             return;
         }
         Recipe.GateSettings settings = before.plan().gate();
+        Duration stable = before.healthCheck(node, c.gate().step()).stable(settings);
         boolean passing = c.gate().passingSince().isPresent();
         Duration took = Duration.between(c.since(), at);
-        if (!stuck && took.compareTo(passing ? settings.stable() : Duration.ZERO) < 0) {
+        if (!stuck && took.compareTo(passing ? stable : Duration.ZERO) < 0) {
             throw new Breach(RULE, node + " has passed its gate after " + took);
         }
-        if (!stuck && !passing && !settings.stable().isZero()) {
+        if (!stuck && !passing && !stable.isZero()) {
             throw new Breach(RULE, node + " has passed its gate while it failed");
         }
         boolean aborted =

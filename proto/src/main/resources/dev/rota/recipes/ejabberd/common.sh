@@ -1,9 +1,11 @@
 # shellcheck shell=sh
 # Functions that reach the node, for all other scripts. The ROTA_* variables are the recipe's `environment`.
 [ -d "$ROTA_STATE" ] || mkdir -m 700 "$ROTA_STATE" 2>/dev/null || [ -d "$ROTA_STATE" ]
-agent_user=$(id -un 2>/dev/null) || agent_user=$(id -u)
 newline='
 '
+# Starting processes is most of a query's cost, so the path of a query to the running node uses the shell's built-in commands where it can.
+while read -r status_key _ agent_user _ && [ "$status_key" != Uid: ]; do :; done 2>/dev/null </proc/self/status || agent_user=
+if [ "$agent_user" = 0 ]; then agent_user=root; else agent_user=$(id -un 2>/dev/null) || agent_user=$(id -u); fi
 
 fail() {
   printf 'error: %s\n' "$*" >&2
@@ -60,7 +62,7 @@ as_user() (
   set -- env "$@"
   user=${ROTA_USER:-${undiscovered_user:-root}}
   if [ "$agent_user" = root ] && [ "$user" != root ]; then
-    set -- setpriv --reuid "$user" --regid "$(id -g "$user")" --init-groups \
+    set -- setpriv --reuid "$user" --regid "${primary_group:-$(id -g "$user")}" --init-groups \
       ${capability:+--inh-caps "+$capability" --ambient-caps "+$capability"} -- "$@"
   fi
   ${launcher:-} "$@"
@@ -145,8 +147,37 @@ vm_argument() { tr '\0' '\n' 2>/dev/null <"/proc/$1/cmdline" | sed -nE "/^($2)\$
 
 has_node_name() { case $(vm_argument "$1" '-s?name') in "$ROTA_NODE" | "${ROTA_NODE%@*}") ;; *) return 1 ;; esac; }
 
+# Sets $identity to a text that no other process has had, for these parameters. Fails unless the process runs.
+identify() {
+  { read -r boot </proc/sys/kernel/random/boot_id && read -r fields <"/proc/$1/stat"; } 2>/dev/null || return 1
+  # shellcheck disable=SC2086 # the fields after the command's name
+  set -- "$1" ${fields##*) }
+  [ "$2" != Z ] && identity="$1/${21}/$boot/$ROTA_NODE/$ROTA_USER/${ROTA_COMPOSE_SERVICE:-}"
+}
+
+# How the VM is reached, as remember_vm has noted it. Fails if that process has ended. The cookie is not noted.
+recall_vm() {
+  { read -r noted && read -r owner && read -r primary_group && read -r call && read -r port && read -r has_cookie; } 2>/dev/null <"$ROTA_STATE/vm" &&
+    pid=${noted%%/*} && identify "$pid" && [ "$identity" = "$noted" ]
+}
+
+# Finds the VM, sets the same variables, and notes them if it can.
+remember_vm() {
+  pid=$(vm_pid) && identify "$pid" || return 1
+  owner=$(vm_user "$pid") || true
+  primary_group=$(id -g "${ROTA_USER:-$owner}" 2>/dev/null) || true
+  arguments=$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline") || true
+  call=${arguments#*"$newline-bindir$newline"} port='' has_cookie=no
+  call=${call%%"$newline"*}/erl_call
+  case $arguments in *-erl_epmd_port*) port=$(vm_argument "$pid" -erl_epmd_port) ;; esac
+  case $arguments in *-setcookie*) has_cookie=yes ;; esac
+  { printf '%s\n' "$identity" "$owner" "$primary_group" "$call" "$port" "$has_cookie" >"$ROTA_STATE/vm.$$" &&
+    mv -f "$ROTA_STATE/vm.$$" "$ROTA_STATE/vm"; } 2>/dev/null || rm -f "$ROTA_STATE/vm.$$" 2>/dev/null || true
+}
+
 # The process id of this node's VM; fails if it does not run.
 vm_pid() {
+  if (recall_vm && echo "$pid"); then return; fi
   for pid in $(all_vms); do
     if has_node_name "$pid"; then echo "$pid" && return; fi
   done
@@ -163,10 +194,14 @@ refuse_namesake() {
 }
 
 # program FILE [Name=value]...: the Erlang expressions of a file, with the names bound to strings. Those of the file $preamble come first.
+# The program $first_program runs before them, in a scope of its own.
 program() {
   body=$1
   shift
-  cat "$ROTA_PRELUDE_ERL"
+  bindings "$@" | sed '$s/\.$/ end)./' "$ROTA_PRELUDE_ERL" - ${preamble:+"$preamble"} "$body"
+}
+
+bindings() {
   for binding; do
     case ${binding#*=} in
       *[!A-Za-z0-9_./@:,+\ -]*) printf '%s = RotaString("%s"),\n' "${binding%%=*}" "$(printf '%s' "${binding#*=}" | base64 -w 0)" ;;
@@ -174,14 +209,21 @@ program() {
     esac
   done
   echo 'RotaRun(fun() ->'
-  [ -z "${preamble:-}" ] || cat "$preamble"
-  sed '$s/\.$/ end)./' "$body"
+  if [ -n "${first_program:-}" ]; then echo '(fun() ->' && sed '$s/\.$/ end)(),/' "$first_program"; fi
 }
+
+said() (
+  set -f
+  IFS=$newline
+  for line in $1; do
+    case $line in 'rota:say '*) printf '%s\n' "${line#rota:say }" ;; esac
+  done
+)
 
 # Prints what a program has said, and fails unless it ran to its end. Exit codes of Erlang's tools prove nothing.
 answer() {
   case $newline$1 in
-    *"${newline}rota:done"*) printf '%s\n' "$1" | sed -n 's/^rota:say //p' ;;
+    *"${newline}rota:done"*) said "$1" ;;
     *"${newline}rota:error "*) fail "${1#*rota:error }" ;;
     *) fail "$ROTA_NODE did not answer: $(printf '%s\n' "$1" | grep -v '^rota:' | tail -n 3)" ;;
   esac
@@ -219,18 +261,12 @@ with_cookie='IFS= read -r cookie && home=$(mktemp -d) || exit 1
 
 # evaluate FILE [Name=value]...: on the running node. erl_call is much faster, but knows neither TLS nor IPv6.
 evaluate() (
-  pid=$(vm_pid) || fail "ejabberd is not running as $ROTA_NODE"
-  [ -n "$ROTA_USER" ] || undiscovered_user=$(vm_user "$pid")
-  text=$(program "$@") place=container
-  # Starting processes is most of a query's cost, so the arguments are read once.
-  arguments=$(tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline") || true
-  call=${arguments#*"$newline-bindir$newline"} port='' cookie=''
-  call=${call%%"$newline"*}/erl_call
+  recall_vm || remember_vm || fail "ejabberd is not running as $ROTA_NODE"
+  undiscovered_user=$owner text=$(program "$@") place=container cookie=''
   case $ROTA_NODE in *.*) set -- -name "$ROTA_NODE" ;; *) set -- -sname "$ROTA_NODE" ;; esac
-  case $arguments in *-erl_epmd_port*) port=$(vm_argument "$pid" -erl_epmd_port) ;; esac
   [ -z "$port" ] || set -- -address "${ROTA_NODE#*@}:$port"
   set -- "$call" "$@"
-  case $arguments in *-setcookie*) cookie=$(vm_argument "$pid" -setcookie) ;; esac
+  [ "$has_cookie" = no ] || cookie=$(vm_argument "$pid" -setcookie)
   [ -z "$cookie" ] || set -- sh -c "$with_cookie" sh "$@"
   output=$(printf '%s\n' "$cookie${cookie:+$newline}$text" | as_user "$@" -R -e -fetch_stdout -no_result_term 2>&1) || true
   case $output in *rota:begin*) ;; *) output=$(through_ctl help "$ROTA_NODE" "$text") || true ;; esac

@@ -113,6 +113,16 @@ public final class ApplyCommand extends RemoteCommand {
      * @param noWait fail instead of waiting for the calendar
      */
     public static Rollout start(CommandContext context, OperatorClient client, String plan, boolean noWait) {
+        return start(context, client, plan, noWait, false);
+    }
+
+    /** The same for a plan that this command has just made. */
+    static Rollout startNew(CommandContext context, OperatorClient client, String plan, boolean noWait) {
+        return start(context, client, plan, noWait, true);
+    }
+
+    private static Rollout start(
+            CommandContext context, OperatorClient client, String plan, boolean noWait, boolean justPlanned) {
         try {
             Rollout started = client.call(
                     OperatorGrpc.getApplyPlanMethod(),
@@ -120,6 +130,7 @@ public final class ApplyCommand extends RemoteCommand {
                             .setRequestId(context.requestId())
                             .setPlanId(plan)
                             .setNoWait(noWait)
+                            .setJustPlanned(justPlanned)
                             .build());
             context.console().changed(true);
             return started;

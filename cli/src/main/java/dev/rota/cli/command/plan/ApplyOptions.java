@@ -50,7 +50,7 @@ final class ApplyOptions {
             context.show(client, plan, explain::preview);
         }
 
-        Rollout started = ApplyCommand.start(context, client, plan.getId(), noWait);
+        Rollout started = ApplyCommand.startNew(context, client, plan.getId(), noWait);
         return context.attended() && plan.getManualCount() > 0
                 ? new ManualStepPrompt(context, client, plan).follow(started, true)
                 : context.follow(client, started);

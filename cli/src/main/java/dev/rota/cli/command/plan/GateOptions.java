@@ -15,6 +15,13 @@ public final class GateOptions {
     @Nullable Duration stable;
 
     @Option(
+            names = "--watch-drained",
+            negatable = true,
+            description = "In a full stop, keep each node drained for the --stable time. The outage is longer, but a"
+                    + " rollback after a failure in that time loses no writes.")
+    @Nullable Boolean watchDrained;
+
+    @Option(
             names = "--gate-wait",
             paramLabel = "TIME",
             description = "Health gate: delay before the first probe. Default: from the recipe.")
@@ -37,6 +44,9 @@ public final class GateOptions {
         ifGiven(stable, request::setGateStableMs);
         ifGiven(gateRetry, request::setGateRetryMs);
         ifGiven(gateEvery, request::setGateEveryMs);
+        if (watchDrained != null) {
+            request.setWatchDrained(watchDrained);
+        }
     }
 
     /** Sets a number of milliseconds, if it was given. */

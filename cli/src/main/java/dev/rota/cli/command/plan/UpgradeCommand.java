@@ -268,7 +268,7 @@ public final class UpgradeCommand extends RemoteCommand {
                 ? ExitCode.DONE
                 : context().session().interrupts().guard(() -> confirm(plan));
         return answer == ExitCode.DONE
-                ? follow(context(), client, plan, ApplyCommand.start(context(), client, plan.getId(), false))
+                ? follow(context(), client, plan, ApplyCommand.startNew(context(), client, plan.getId(), false))
                 : answer;
     }
 

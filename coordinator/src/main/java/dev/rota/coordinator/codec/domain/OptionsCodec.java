@@ -100,6 +100,7 @@ final class OptionsCodec {
                 .setImage(p.image())
                 .addAllExcludedNodes(p.selection().excluded())
                 .setDeferFinalize(p.deferFinalize())
+                .setWatchDrained(p.watchDrained())
                 .setBeforeTurn(p.commands().name(Phase.BEFORE_TURN))
                 .setWhileStopped(p.commands().name(Phase.WHILE_STOPPED))
                 .setAfterTurn(p.commands().name(Phase.AFTER_TURN))
@@ -136,6 +137,7 @@ final class OptionsCodec {
                 p.getImage(),
                 new NodeSelection(p.getOnlyNodesList(), p.getExcludedNodesList()),
                 p.getDeferFinalize(),
+                p.getWatchDrained(),
                 p.getRestorePolicy().isEmpty() ? RestorePolicy.UNGUARDED : RestorePolicy.valueOf(p.getRestorePolicy()),
                 TurnCommands.named(p.getBeforeTurn(), p.getWhileStopped(), p.getAfterTurn()));
     }

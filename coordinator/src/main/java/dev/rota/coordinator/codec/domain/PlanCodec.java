@@ -9,6 +9,7 @@ import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Plan.HealthCheck;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.domain.plan.Safeguards;
@@ -110,7 +111,8 @@ public final class PlanCodec {
                 .setWithinMs(s.within().toMillis())
                 .setActs(s.acts())
                 .setBack(s.back())
-                .setUndo(s.undo());
+                .setUndo(s.undo())
+                .setHealthCheck(s.check() == HealthCheck.STABLE ? "" : s.check().name());
         s.estimate().ifPresent(e -> b.setEstimateMs(e.toMillis()));
         return b.build();
     }
@@ -202,7 +204,8 @@ public final class PlanCodec {
                 s.getActs(),
                 s.hasEstimateMs() ? Optional.of(Duration.ofMillis(s.getEstimateMs())) : Optional.empty(),
                 s.getBack(),
-                s.getUndo());
+                s.getUndo(),
+                s.getHealthCheck().isEmpty() ? HealthCheck.STABLE : HealthCheck.valueOf(s.getHealthCheck()));
     }
 
     public static Phase phase(String label) {

@@ -274,6 +274,13 @@ public record Plan(
             return false;
         }
 
+        /** Whether it watches nodes that have returned to service. */
+        public boolean watches() {
+            return lanes.stream()
+                    .flatMap(lane -> lane.steps().stream())
+                    .anyMatch(step -> step.check() == HealthCheck.WATCH);
+        }
+
         /** Whether all its steps are compensations. */
         public boolean undoes() {
             for (Lane lane : lanes) {
@@ -306,6 +313,7 @@ public record Plan(
      * @param estimate the expected duration, if known
      * @param back whether the step rolls back to the hop's source release
      * @param undo whether the step is the compensation of its phase
+     * @param check what the health gate requires, if the phase is {@code verify}
      */
     public record PlannedStep(
             Phase phase,
@@ -314,7 +322,20 @@ public record Plan(
             boolean acts,
             Optional<Duration> estimate,
             boolean back,
-            boolean undo) {
+            boolean undo,
+            HealthCheck check) {
+        /** Creates a step with the usual health gate. */
+        public PlannedStep(
+                Phase phase,
+                On on,
+                Duration within,
+                boolean acts,
+                Optional<Duration> estimate,
+                boolean back,
+                boolean undo) {
+            this(phase, on, within, acts, estimate, back, undo, HealthCheck.STABLE);
+        }
+
         /** Creates a step that is not a compensation. */
         public PlannedStep(
                 Phase phase, On on, Duration within, boolean acts, Optional<Duration> estimate, boolean back) {
@@ -343,6 +364,28 @@ public record Plan(
         /** The step's name in plans and reports. */
         public String title() {
             return undo ? "undo " + phase.label() : phase.label();
+        }
+    }
+
+    /** What the health gate of a {@code verify} step requires (safety rule 5). The names are stored in the journal. */
+    public enum HealthCheck {
+        /** The node stays healthy for the stable time before it returns to service. */
+        STABLE,
+        /** The node is healthy. It is watched after its return. */
+        ONCE,
+        /** The node is healthy and passes its smoke tests while it is drained. It is watched after its return. */
+        TESTED,
+        /** The node is back in service. It passes its smoke tests, and stays healthy for the stable time. */
+        WATCH;
+
+        /** How long the gate ignores results. */
+        public Duration initial(GateSettings gate) {
+            return this == WATCH ? Duration.ZERO : gate.initial();
+        }
+
+        /** How long the gate must keep passing. */
+        public Duration stable(GateSettings gate) {
+            return this == ONCE || this == TESTED ? Duration.ZERO : gate.stable();
         }
     }
 

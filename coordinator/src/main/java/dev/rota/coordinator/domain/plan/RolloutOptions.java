@@ -24,6 +24,7 @@ import org.immutables.value.Value;
  * @param image the image repository to which a Compose service may move; empty if none was named
  * @param selection the nodes to work on
  * @param deferFinalize leave the last finalize phase to {@code rota rollouts finalize}
+ * @param watchDrained in a full stop, keep each node drained for the stable time of its health gate
  * @param restores set at planning
  * @param commands the operator's commands in each turn
  */
@@ -41,6 +42,7 @@ public record RolloutOptions(
         String image,
         NodeSelection selection,
         boolean deferFinalize,
+        boolean watchDrained,
         RestorePolicy restores,
         TurnCommands commands)
         implements WithRolloutOptions {
@@ -63,6 +65,7 @@ public record RolloutOptions(
             Optional.empty(),
             "",
             NodeSelection.ALL,
+            false,
             false,
             RestorePolicy.UNGUARDED,
             TurnCommands.NONE);

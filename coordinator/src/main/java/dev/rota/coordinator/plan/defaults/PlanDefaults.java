@@ -22,6 +22,7 @@ public record PlanDefaults(
         Optional<Integer> retries,
         Optional<Duration> retryBackoff,
         boolean deferFinalize,
+        boolean watchDrained,
         TurnCommands commands) {
     /** No defaults. */
     public static final PlanDefaults NONE = new PlanDefaults(
@@ -33,6 +34,7 @@ public record PlanDefaults(
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),
+            false,
             false,
             TurnCommands.NONE);
 
@@ -48,6 +50,7 @@ public record PlanDefaults(
                 retries,
                 retryBackoff,
                 deferFinalize,
+                watchDrained,
                 commands);
     }
 
@@ -73,6 +76,7 @@ public record PlanDefaults(
                 o.image(),
                 o.selection(),
                 deferFinalize || o.deferFinalize(),
+                watchDrained || o.watchDrained(),
                 o.restores(),
                 commands.or(o.commands()));
     }

@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
+import dev.rota.coordinator.domain.plan.Plan.HealthCheck;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -151,9 +152,15 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
     }
 
     private static Duration atMost(Plan plan, PlannedStep s) {
+        if (s.check() == HealthCheck.WATCH) {
+            return plan.gate().stable();
+        }
+        // The allowance of verify includes a stable time, which is the watch's here.
+        Duration watched = plan.gate().stable().minus(s.check().stable(plan.gate()));
         return plan.options()
                 .binding()
                 .map(w -> w.atMost().get(s.phase()))
+                .map(time -> time.minus(watched))
                 .or(s::estimate)
                 .orElse(s.within());
     }

@@ -38,6 +38,7 @@ import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.plan.layout.AvailabilityBounds;
 import dev.rota.coordinator.plan.layout.BatchLayout;
+import dev.rota.coordinator.plan.layout.EarlyReturn;
 import dev.rota.coordinator.plan.layout.Estimates;
 import dev.rota.coordinator.plan.layout.TurnOrder;
 import dev.rota.coordinator.plan.layout.TurnsBuilder;
@@ -169,6 +170,9 @@ public final class RestartPlanner {
                 : BatchLayout.soft(recipe, order, estimates, scope);
         if (activation.isPresent()) {
             batches = activation.get().adapted(batches);
+        }
+        if (stop) {
+            batches = EarlyReturn.of(batches, recipe, request.options(), waves.size() == 1, !operation.recovers());
         }
         TurnsBuilder places = new TurnsBuilder();
         places.add(turns, 0, batches, !stop && request.options().canaries().pauseAfter());

@@ -56,7 +56,8 @@ public final class RehearsedDurations {
 
     private static Batch estimated(Batch batch, Phase phase, Duration estimate) {
         UnaryOperator<PlannedStep> timed = s -> s.phase() == phase && !s.undo()
-                ? new PlannedStep(phase, s.on(), s.within(), s.acts(), Optional.of(estimate), s.back())
+                ? new PlannedStep(
+                        phase, s.on(), s.within(), s.acts(), Optional.of(estimate), s.back(), false, s.check())
                 : s;
         List<Lane> lanes = batch.lanes().stream()
                 .map(l -> new Lane(l.node(), l.steps().stream().map(timed).toList()))

@@ -26,6 +26,7 @@ import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.plan.layout.BatchLayout;
+import dev.rota.coordinator.plan.layout.EarlyReturn;
 import dev.rota.coordinator.plan.layout.Estimates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -177,9 +178,11 @@ final class RecoveryPlanBuilder {
         if (mode == Mode.SOFT) {
             return layout.soft();
         }
-        return strategy(hop) == FullStop.SHRINK
-                ? layout.shrink(trial)
-                : layout.stopAll(trial, in.topology().waves(order));
+        List<Topology.Wave> waves = in.topology().waves(order);
+        List<Plan.Batch> batches =
+                strategy(hop) == FullStop.SHRINK ? layout.shrink(trial) : layout.stopAll(trial, waves);
+        // A recovery is tested only at its end, so that nothing delays it.
+        return EarlyReturn.of(batches, in.recipe(), request.options(), waves.size() == 1, false);
     }
 
     /** Whether nothing else would keep data that the hop replaces. The node that starts first backs up the shared data. */

@@ -38,8 +38,10 @@ import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.PlanResult.Planned;
 import dev.rota.coordinator.plan.PlanResult.Refused;
+import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.plan.layout.AvailabilityBounds;
 import dev.rota.coordinator.plan.layout.BatchLayout;
+import dev.rota.coordinator.plan.layout.EarlyReturn;
 import dev.rota.coordinator.plan.layout.Estimates;
 import dev.rota.coordinator.plan.layout.TurnOrder;
 import dev.rota.coordinator.plan.layout.TurnsBuilder;
@@ -278,10 +280,15 @@ final class HopPlanner {
         Set<String> migrated = data.migrated(hop);
         BatchLayout.Scope scope = new BatchLayout.Scope(
                 OperationKind.UPGRADE, planned.isEmpty() ? in.stopped() : List.of(), finalizes, migrated);
+        List<Topology.Wave> waves = in.topology().waves(oneByOne);
         List<Plan.Batch> work = soft
                 ? BatchLayout.soft(in.recipe(), order, estimates, scope)
-                : BatchLayout.fullStop(
-                        in.recipe(), strategy, oneByOne, in.topology().waves(oneByOne), estimates, scope);
+                : EarlyReturn.of(
+                        BatchLayout.fullStop(in.recipe(), strategy, oneByOne, waves, estimates, scope),
+                        in.recipe(),
+                        request.options(),
+                        waves.size() == 1,
+                        true);
         Optional<Refused> unprotected = withoutBackup(hop, work, soft);
         if (unprotected.isPresent()) {
             return unprotected;

@@ -3,7 +3,9 @@ package dev.rota.coordinator.plan.upgrade;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackNote;
@@ -85,7 +87,11 @@ final class RollbackNotes {
         } else {
             u.cannot("nothing is backed up: the recipe of " + recipe.name() + " has no backup phase");
         }
-        u.wholeHop(recipe, hop, planned, feasibility.decide(planned, Scope.CHANGED_NODES));
+        Verdict wholeHop = feasibility.decide(planned, Scope.CHANGED_NODES);
+        u.wholeHop(recipe, hop, planned, wholeHop);
+        if (wholeHop.reversibility() == Reversibility.WITH_RESTORE) {
+            u.earlyReturn(batches);
+        }
         if (recipe.phases().containsKey(Phase.FINALIZE)) {
             u.cannot("finalize is the point of no return: once it has begun, " + hop.from() + " cannot run again");
         }
@@ -118,6 +124,19 @@ final class RollbackNotes {
                     recipe.name() + " " + hop.from()
                             + " cannot run on newer data: a rollback needs a full stop and the backup, and loses data written since");
         }
+    }
+
+    private void earlyReturn(List<Batch> batches) {
+        batches.stream()
+                .filter(Batch::watches)
+                .findFirst()
+                .ifPresent(
+                        watch -> cannot(
+                                "clients return before "
+                                        + NameLists.text(watch.lanes().stream()
+                                                .map(Plan.Lane::node)
+                                                .toList()) + (watch.lanes().size() == 1 ? " is" : " are")
+                                        + " watched, so a rollback after that loses their writes; --watch-drained keeps them out until the watch has passed"));
     }
 
     private void turn(Hop hop, Mode mode, Verdict verdict) {

@@ -130,7 +130,7 @@ public final class Engine {
             }
             GateStrategy gate = GateStrategy.of(g.purpose());
             return new Transition.Accepted(
-                    e.at().isBefore(gate.notBefore(state, g)) ? state : gate.observed(state, g, e));
+                    e.at().isBefore(gate.notBefore(state, e.node(), g)) ? state : gate.observed(state, g, e));
         }
 
         @Override

@@ -69,12 +69,12 @@ public sealed interface GateStrategy permits StepGate, TurnGate {
     }
 
     /** When observations begin to count. */
-    default Instant notBefore(RolloutState s, Gating gate) {
+    default Instant notBefore(RolloutState s, String node, Gating gate) {
         return gate.since();
     }
 
     /** How long the gate must pass continuously. */
-    default Duration stable(Plan plan) {
+    default Duration stable(RolloutState s, String node, Gating gate) {
         return Duration.ZERO;
     }
 
@@ -86,8 +86,8 @@ public sealed interface GateStrategy permits StepGate, TurnGate {
     }
 
     /** The overall limit, which no success resets. From then on, any failure ends a gate that flaps. */
-    default Instant limit(RolloutState s, Gating gate) {
-        return notBefore(s, gate).plus(longestFailure(s.plan())).plus(stable(s.plan()));
+    default Instant limit(RolloutState s, String node, Gating gate) {
+        return notBefore(s, node, gate).plus(longestFailure(s.plan())).plus(stable(s, node, gate));
     }
 
     /** Whether the observations must include the replicas, if the plan compares them. */

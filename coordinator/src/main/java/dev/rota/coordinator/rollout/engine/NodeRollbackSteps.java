@@ -148,7 +148,8 @@ public final class NodeRollbackSteps {
         }
         boolean inService =
                 facts.upgraded().contains(node) && !facts.outOfService().contains(node);
-        boolean judged = TurnGates.holds(state.node(node)) || TurnGates.rejected(state, node) || isAtAfterTurn();
+        boolean judged =
+                TurnGates.holds(state.node(node)) || TurnGates.rejected(state, node) || isAtAfterTurn() || isWatched();
         if (inService
                 && !judged
                 && !finalizing()
@@ -242,6 +243,13 @@ public final class NodeRollbackSteps {
         NodeState now = state.node(node);
         return (now instanceof NodeState.Working w && PendingEffects.undoes(state, node, w.step()))
                 || (now instanceof NodeState.Stuck st && PendingEffects.undoes(state, node, st.step()));
+    }
+
+    /** In a full stop, the turn of a node ends with its watch. */
+    private boolean isWatched() {
+        return state.currentBatch()
+                .filter(batch -> batch.watches() && batch.lane(node).isPresent())
+                .isPresent();
     }
 
     /** The turn is not over before its last command has succeeded. */

@@ -67,7 +67,7 @@ public final class PendingEffects {
                 g.attempt(),
                 gate.comparesReplicas() && state.plan().replicasCompared(),
                 state.plan().monitoringPolicy().runsSmokeTests() && gate.runsSmokeTests(state, node, g),
-                gate.notBefore(state, g));
+                gate.notBefore(state, node, g));
     }
 
     /** The step at this index of the node's current lane. */

@@ -78,8 +78,8 @@ enum StepGate implements GateStrategy {
         }
 
         @Override
-        public Duration stable(Plan plan) {
-            return plan.monitoringPolicy().betweenStable();
+        public Duration stable(RolloutState s, String node, Gating gate) {
+            return s.plan().monitoringPolicy().betweenStable();
         }
 
         @Override
@@ -189,12 +189,23 @@ enum StepGate implements GateStrategy {
     },
 
     VERIFY("failed its health check") {
-        /** The others copy from the node that starts first in a full stop, so its census is compared here. */
+        /** In a full stop, clients and the other nodes must not get the data of a node before it is tested and its census compared. */
         @Override
         public RolloutState observed(RolloutState s, Gating g, Event.GateObserved e) {
-            if (!CensusComparison.startsFirst(s, e.node()) || !problems(s, g, e).isEmpty()) {
-                return super.observed(s, g, e);
+            List<GateProblem> own = problems(s, g, e);
+            if (!own.isEmpty()) {
+                return judged(s, g, e, own, Optional.empty());
             }
+            if (s.plan().monitoringPolicy().runsSmokeTests() && runsSmokeTests(s, e.node(), g)) {
+                SmokeEvaluation smoke = SmokeEvaluation.ofReturning(s, e.node(), e.view());
+                if (!smoke.problems().isEmpty()) {
+                    return judged(s, g, e, smoke.problems(), Optional.of(smoke));
+                }
+            }
+            if (!CensusComparison.returnsFirst(s, e.node())) {
+                return judged(s, g, e, own, Optional.empty());
+            }
+
             CensusComparison census = CensusComparison.ofFirst(s, e.view(), e.node());
             RolloutState next = judged(s, g, e, census.problems(), Optional.empty());
             if (next.history().size() == s.history().size()) {
@@ -240,7 +251,24 @@ enum StepGate implements GateStrategy {
             if (held.is(HoldCode.CENSUS_DIFFERS) || (held.is(HoldCode.SMOKE_FAILED) && NeighbourRules.untested(s, e))) {
                 return super.failed(s, g, held, e);
             }
-            Held quoted = held;
+            Held quoted = switch (s.healthCheck(e.node(), g.step())) {
+                case WATCH ->
+                    FailureHandler.with(held, e.node() + " was back in service, so clients may have written to it");
+                case TESTED ->
+                    held.is(HoldCode.SMOKE_FAILED)
+                            ? FailureHandler.with(
+                                    held, e.node() + " is still drained; if the test needs a node in service, skip it")
+                            : held;
+                case STABLE, ONCE -> held;
+            };
+            if (held.is(HoldCode.SMOKE_FAILED)
+                    && Optional.ofNullable(e.view().get(e.node()))
+                            .flatMap(NodeObservation::smoke)
+                            .isPresent()
+                    && !SmokeEvaluation.ofReturning(s, e.node(), e.view()).failed()) {
+                // A test without a result is no reason for a rollback.
+                return super.failed(s, g, quoted, e);
+            }
             for (String line : Optional.ofNullable(e.view().get(e.node()))
                     .map(NodeObservation::log)
                     .orElse(List.of())) {
@@ -252,6 +280,12 @@ enum StepGate implements GateStrategy {
         @Override
         boolean failsTooLong(
                 Plan plan, Gating failing, List<GateProblem> problems, Event.GateObserved e, Instant since) {
+            boolean failsOwnTest = problems.get(0).code() == HoldCode.SMOKE_FAILED
+                    && problems.get(0).node().equals(e.node());
+            if (failsOwnTest) {
+                return !e.at().isBefore(failing.lastChange().plus(TurnGate.SMOKE.longestFailure(plan)))
+                        || super.failsTooLong(plan, failing, problems, e, since);
+            }
             return (HealthGate.exited(e)
                             && !e.at().isBefore(failing.lastChange().plus(CONFIRMED)))
                     || (problems.get(0).code() == HoldCode.CENSUS_DIFFERS
@@ -260,13 +294,25 @@ enum StepGate implements GateStrategy {
         }
 
         @Override
-        public Instant notBefore(RolloutState s, Gating gate) {
-            return gate.since().plus(s.plan().gate().initial());
+        public Instant notBefore(RolloutState s, String node, Gating gate) {
+            return gate.since()
+                    .plus(s.healthCheck(node, gate.step()).initial(s.plan().gate()));
         }
 
         @Override
-        public Duration stable(Plan plan) {
-            return plan.gate().stable();
+        public Duration stable(RolloutState s, String node, Gating gate) {
+            return s.healthCheck(node, gate.step()).stable(s.plan().gate());
+        }
+
+        /** A watch begins with the tests, and repeats them after any failure. */
+        @Override
+        public boolean runsSmokeTests(RolloutState s, String node, Gating gate) {
+            return switch (s.healthCheck(node, gate.step())) {
+                case STABLE, ONCE -> false;
+                case TESTED -> true;
+                case WATCH ->
+                    gate.passingSince().isEmpty() && !s.plan().operation().recovers();
+            };
         }
 
         @Override
@@ -350,7 +396,7 @@ enum StepGate implements GateStrategy {
             Optional<SmokeEvaluation> smoke) {
         if (problems.isEmpty()) {
             Gating passing = g.passing(e.at());
-            if (Duration.between(passing.passingSince().orElse(e.at()), e.at()).compareTo(stable(s.plan())) < 0) {
+            if (Duration.between(passing.passingSince().orElse(e.at()), e.at()).compareTo(stable(s, e.node(), g)) < 0) {
                 return s.with(e.node(), passing);
             }
             RolloutState recorded = s.with(gateRecord(s, e.node(), passing, e.view(), StepReport.Outcome.DONE, e.at())
@@ -363,9 +409,9 @@ enum StepGate implements GateStrategy {
         }
         Gating failing = g.failing(e.at(), problems);
         RolloutState t = s.with(e.node(), failing);
-        Instant since = Collections.max(List.of(failing.failingSince(), notBefore(s, g)));
+        Instant since = Collections.max(List.of(failing.failingSince(), notBefore(s, e.node(), g)));
         boolean over = failsTooLong(s.plan(), failing, problems, e, since)
-                || (failing.trace().flaps() && !e.at().isBefore(limit(s, g)));
+                || (failing.trace().flaps() && !e.at().isBefore(limit(s, e.node(), g)));
         if (!over && !Waits.endsGate(s, since, e.at())) {
             return t;
         }
@@ -389,7 +435,10 @@ enum StepGate implements GateStrategy {
         GateProblem first = problems.get(0);
         boolean rollback = PendingEffects.rollsBack(s, node, g.step());
         String sentence = (first.code() == HoldCode.CENSUS_DIFFERS
-                        ? "before the other nodes start: " + first.sentence()
+                        ? (s.plan().members().size() > 1
+                                        ? "before the other nodes start: "
+                                        : "before it returns to service: ")
+                                + first.sentence()
                         : FailureText.gate(node, this, g.phase(), rollback, first.sentence()))
                 + (g.trace().flaps()
                         ? "; the gate switched between passing and failing "

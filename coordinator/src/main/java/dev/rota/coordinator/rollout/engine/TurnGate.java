@@ -74,7 +74,11 @@ enum TurnGate implements GateStrategy {
         }
 
         @Override
-        public Instant notBefore(RolloutState s, Gating gate) {
+        public Instant notBefore(RolloutState s, String node, Gating gate) {
+            return observedUntil(s, gate);
+        }
+
+        private static Instant observedUntil(RolloutState s, Gating gate) {
             return gate.since().plus(TurnGates.checkpoint(s).observation());
         }
 
@@ -82,7 +86,7 @@ enum TurnGate implements GateStrategy {
         public Optional<Progress> progress(RolloutState s, Gating gate) {
             return Optional.of(new Progress(
                     "observing " + String.join(", ", TurnGates.checkpoint(s).names()) + " until "
-                            + Instant.ofEpochSecond(notBefore(s, gate).getEpochSecond()),
+                            + Instant.ofEpochSecond(observedUntil(s, gate).getEpochSecond()),
                     MetricCheck.of(s).stream()
                             .flatMap(c -> Stream.of(
                                     c.gate().name() + " must be " + c.gate().limits(),

@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Plan.HealthCheck;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
 import java.time.Duration;
@@ -356,6 +357,12 @@ public record RolloutState(
 
     public Stream<String> batchNodes() {
         return currentBatch().stream().flatMap(b -> b.lanes().stream()).map(Plan.Lane::node);
+    }
+
+    /** What the health gate of a step in the node's current lane requires. */
+    public HealthCheck healthCheck(String node, int step) {
+        List<Plan.PlannedStep> steps = lane(node);
+        return step >= 0 && step < steps.size() ? steps.get(step).check() : HealthCheck.STABLE;
     }
 
     /** The batches of this hop after the current one. */

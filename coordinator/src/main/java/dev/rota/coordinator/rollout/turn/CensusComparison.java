@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.monitoring.MemberDifferences;
 import dev.rota.coordinator.domain.monitoring.MemberDifferences.Peer;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.Plan.HealthCheck;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -122,8 +123,16 @@ public final class CensusComparison {
         }
     }
 
+    /** Whether the node's health gate compares its census: others will copy from it, or it is a single server that is tested while drained. */
+    public static boolean returnsFirst(RolloutState s, String node) {
+        boolean testedAlone = s.plan().members().size() == 1
+                && s.lane(node).stream().anyMatch(step -> step.check() == HealthCheck.TESTED)
+                && CensusBaselines.of(s, node).isPresent();
+        return testedAlone || startsFirst(s, node);
+    }
+
     /** Whether the node has started before the others of its group in a full stop, so that they will copy from it. */
-    public static boolean startsFirst(RolloutState s, String node) {
+    private static boolean startsFirst(RolloutState s, String node) {
         Predicate<Plan.Batch> startsOther = batch -> batch.lanes().stream()
                 .anyMatch(lane -> !lane.node().equals(node)
                         && starts(lane)
@@ -145,7 +154,7 @@ public final class CensusComparison {
         return lane.steps().stream().anyMatch(step -> step.phase() == Phase.START);
     }
 
-    /** Compares a node that {@linkplain #startsFirst starts first}. It is drained and alone, so only the shared items count. */
+    /** Compares a node that {@linkplain #returnsFirst returns first}. It is drained and alone, so only the shared items count. */
     public static CensusComparison ofFirst(RolloutState s, Map<String, NodeObservation> view, String node) {
         CensusComparison c = new CensusComparison(s, view);
         Optional.ofNullable(view.get(node))

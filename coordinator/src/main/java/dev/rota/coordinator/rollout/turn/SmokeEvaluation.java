@@ -91,6 +91,23 @@ public final class SmokeEvaluation {
         }
     }
 
+    /** Evaluates only the tests of one node. Its error log and its census are left to the gate that follows the full stop. */
+    private SmokeEvaluation(RolloutState state, Map<String, NodeObservation> view, String node) {
+        this.state = state;
+        this.view = view;
+        this.census = CensusComparison.afterTurn(state, Map.of(), List.of());
+        this.wrongVersions = List.of();
+        Optional.ofNullable(view.get(node))
+                .ifPresent(own -> BaselineProblem.smoke(own).stream()
+                        .filter(tolerated(state).negate())
+                        .forEach(failures::add));
+    }
+
+    /** For the health gate of a node that returns from a full stop. */
+    public static SmokeEvaluation ofReturning(RolloutState state, String node, Map<String, NodeObservation> view) {
+        return new SmokeEvaluation(state, view, node);
+    }
+
     /** Whether a take-out gate needs the tests. It does unless it follows the last verdict, or the baseline, without a wait. */
     public static boolean dueBeforeTurn(RolloutState s, String node, Gating gate) {
         if (s.plan().operation().recovers() || !s.rollbacks().isEmpty()) {
@@ -269,6 +286,8 @@ public final class SmokeEvaluation {
             when = "at the end of the rollout";
         } else if (CensusBaselines.ofFinalize(state).isPresent()) {
             when = "after finalize";
+        } else if (gate.purpose() == GatePurpose.VERIFY) {
+            when = "after the start of " + holder;
         } else if (gate.purpose().followsTurn()) {
             when = "after the turn of " + NameLists.text(judged(state));
         }

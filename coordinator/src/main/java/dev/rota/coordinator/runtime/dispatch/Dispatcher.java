@@ -680,7 +680,11 @@ public final class Dispatcher {
                         looked(rollout, look, view, List.of());
                     });
         } else {
-            looks.start(nodes, questions(rollout, look), Set.of(), view -> looked(rollout, look, view, List.of()));
+            Instant asked = clock.now();
+            looks.start(nodes, questions(rollout, look), Set.of(), view -> {
+                recent.seen(look, asked, view);
+                looked(rollout, look, view, List.of());
+            });
         }
     }
 
@@ -734,16 +738,17 @@ public final class Dispatcher {
         }
     }
 
-    /** A health gate asks what a take-out gate needs, because the next one may reuse its observations. */
+    /** The health and smoke gates ask what a take-out gate needs, because the next one may reuse their observations. */
     private Observe.Builder questions(RolloutState rollout, Effect.ObserveGate look) {
         return Observe.newBuilder()
                 .setReplicas(look.replicas())
                 .setMaster(look.purpose() == GatePurpose.TAKE_OUT
                         || look.purpose() == GatePurpose.VERIFY
-                        || look.purpose() == GatePurpose.STOP)
+                        || look.purpose() == GatePurpose.STOP
+                        || look.purpose() == GatePurpose.SMOKE)
                 .setSmoke(look.smoke())
                 .setConfiguration(rollout.plan().reconfiguration().isPresent() || namesConfiguration(rollout.plan()))
-                .setCensus(look.purpose() == GatePurpose.VERIFY && CensusComparison.startsFirst(rollout, look.node()))
+                .setCensus(look.purpose() == GatePurpose.VERIFY && CensusComparison.returnsFirst(rollout, look.node()))
                 .setPatches(rollout.plan().patch().isPresent())
                 .setInstalls(!rollout.plan().operation().keepsReleaseAndData())
                 .setVoters(rollout.plan().safeguards().votersListed());

@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Lets the next node's take-out gate reuse the observations from the previous node's health gate, once, unless a step
+ * Lets the next node's take-out gate reuse the observations from the previous node's health or smoke gate, once, unless a step
  * could have invalidated them. Confined to the event loop.
  */
 final class ObservationCache {
@@ -37,10 +37,10 @@ final class ObservationCache {
 
     private record View(Instant asked, boolean replicas, SortedMap<String, NodeObservation> nodes) {}
 
-    /** Caches the observations of a health gate, which were requested at {@code asked}. */
+    /** Caches the observations of a health or smoke gate, which were requested at {@code asked}. */
     void seen(Effect.ObserveGate look, Instant asked, SortedMap<String, NodeObservation> nodes) {
         last.values().removeIf(v -> v.asked.plus(LONGEST).isBefore(asked));
-        if (look.purpose() == GatePurpose.VERIFY) {
+        if (look.purpose() == GatePurpose.VERIFY || look.purpose() == GatePurpose.SMOKE) {
             last.put(look.rolloutId(), new View(asked, look.replicas(), nodes));
         }
     }

@@ -23,7 +23,7 @@ final class SharedRounds {
         void start(Consumer<SortedMap<String, NodeObservation>> done);
     }
 
-    private record Key(String rolloutId, GatePurpose purpose) {}
+    private record Key(String rolloutId, GatePurpose purpose, boolean smoke) {}
 
     private static final class Queue {
         private final List<BiConsumer<Instant, SortedMap<String, NodeObservation>>> waiting = new ArrayList<>();
@@ -38,9 +38,9 @@ final class SharedRounds {
         this.clock = clock;
     }
 
-    /** Passes the start time and the observations of the next round to {@code done}. Gates of one purpose must ask the same questions. */
+    /** Passes the start time and the observations of the next round to {@code done}. Gates of one purpose must ask the same questions, except for the smoke tests. */
     void observe(Effect.ObserveGate gate, Round round, BiConsumer<Instant, SortedMap<String, NodeObservation>> done) {
-        Key key = new Key(gate.rolloutId(), gate.purpose());
+        Key key = new Key(gate.rolloutId(), gate.purpose(), gate.smoke());
         boolean idle = !queues.containsKey(key);
         Queue queue = queues.computeIfAbsent(key, k -> new Queue());
         queue.waiting.add(done);

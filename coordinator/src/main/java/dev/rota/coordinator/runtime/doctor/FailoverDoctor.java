@@ -7,6 +7,7 @@ import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Reports what would keep the coordinators from surviving the loss of their leader. */
 public final class FailoverDoctor {
@@ -16,6 +17,11 @@ public final class FailoverDoctor {
     public FailoverDoctor(CoordinatorMembers members, AgentRegistry agents) {
         this.members = members;
         this.agents = agents;
+    }
+
+    /** Renews what is known of the other coordinators, whose files may have been reloaded since the last poll. */
+    public CompletableFuture<Void> askCoordinators() {
+        return members.poll();
     }
 
     /** One finding for the agents of a cluster that reach only the leader. While no other voter is connected, that is the problem instead. */

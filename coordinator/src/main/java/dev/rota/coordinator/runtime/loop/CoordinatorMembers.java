@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -33,6 +34,7 @@ public final class CoordinatorMembers implements Leadership {
     private volatile CoordinatorAddresses addresses;
     private volatile List<String> announced = List.of();
     private volatile Map<String, String> ownSettings = Map.of();
+    private volatile Supplier<CompletableFuture<Void>> poll = () -> CompletableFuture.completedFuture(null);
 
     public CoordinatorMembers(
             Journal journal,
@@ -96,6 +98,16 @@ public final class CoordinatorMembers implements Leadership {
         return all().stream()
                 .filter(member -> member.role() != Journal.Role.LEARNER)
                 .toList();
+    }
+
+    /** Sets how the other coordinators are asked to describe themselves. */
+    public void pollWith(Supplier<CompletableFuture<Void>> other) {
+        poll = other;
+    }
+
+    /** Asks the other coordinators to describe themselves, and completes when their answers are recorded. */
+    public CompletableFuture<Void> poll() {
+        return poll.get();
     }
 
     /** Records what another coordinator says of itself. */

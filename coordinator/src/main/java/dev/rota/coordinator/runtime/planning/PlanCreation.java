@@ -15,6 +15,7 @@ import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.monitoring.LoginCoverage;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.history.ConfirmedSteps;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.RolloutHistory;
@@ -61,7 +62,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -79,7 +80,7 @@ public final class PlanCreation {
     private final PlanPreconditions preconditions;
     private final WindowBindings bindings;
     private final Forecasts forecasts;
-    private final Consumer<Plan> prefetch;
+    private final BiConsumer<Plan, ClusterObserver.Report> stored;
     private final Clock clock;
     private final Function<String, NoteSource> notes;
     private final Executor planning;
@@ -96,7 +97,7 @@ public final class PlanCreation {
             PlanPreconditions preconditions,
             WindowBindings bindings,
             Forecasts forecasts,
-            Consumer<Plan> prefetch,
+            BiConsumer<Plan, ClusterObserver.Report> stored,
             Clock clock,
             Function<String, NoteSource> notes,
             Executor planning,
@@ -111,7 +112,7 @@ public final class PlanCreation {
         this.preconditions = preconditions;
         this.bindings = bindings;
         this.forecasts = forecasts;
-        this.prefetch = prefetch;
+        this.stored = stored;
         this.clock = clock;
         this.notes = notes;
         this.planning = planning;
@@ -253,6 +254,9 @@ public final class PlanCreation {
         cluster.nodeNames()
                 .forEach(n -> Optional.ofNullable(s.clusterFacts().recorded().get(n))
                         .ifPresent(r -> recorded.put(n, r.version())));
+        // An older coordinator knows neither the early return nor the option against it.
+        boolean returnsEarly = featureLevel.getAsInt() >= FeatureLevel.EARLY_RETURN;
+        RolloutOptions options = request.options().withRestores(restores(request, kind, recipe, seen));
         PlanResult result = DataRules.guarding(new AvailabilityPlanner(kind.planner(s)))
                 .plan(
                         new PlanInputs(
@@ -279,13 +283,14 @@ public final class PlanCreation {
                                         .map(waiting -> DataRecords.during(s, waiting))
                                         .orElseGet(() -> DataRecords.of(s, cluster.name())),
                                 RolloutHistory.staleBackups(s, cluster.name())),
-                        request.with(request.options().withRestores(restores(request, kind, recipe, seen))));
+                        request.with(returnsEarly ? options : options.withWatchDrained(true)));
         if (result instanceof PlanResult.Refused no) {
             throw new FetchAdvice(config.releases(), recipe)
                     .addedTo(preconditions.refusal(no, cluster, seen.nodes()), request);
         }
-        Plan asking = AddOnWarnings.added(
-                ConfirmedSteps.removed(((PlanResult.Planned) result).plan(), recipe, s), seen.nodes());
+        Plan planned = ((PlanResult.Planned) result).plan();
+        Plan storable = planned.with(planned.options().withWatchDrained(options.watchDrained()));
+        Plan asking = AddOnWarnings.added(ConfirmedSteps.removed(storable, recipe, s), seen.nodes());
         Plan laidOut = TurnCommandLayout.added(asking, preconditions::timeLimit);
         if (!laidOut.options().commands().isEmpty()) {
             requireLevel(FeatureLevel.COMMANDS, "commands in its turns");
@@ -382,7 +387,7 @@ public final class PlanCreation {
             preconditions.notBusy(plan);
             preconditions.nothingLeftOver(plan);
             proposer.propose(new Entry.PlanMade(requestId, plan));
-            proposer.onCommit(() -> prefetch.accept(plan));
+            proposer.onCommit(() -> stored.accept(plan, seen));
         }
         return plan;
     }

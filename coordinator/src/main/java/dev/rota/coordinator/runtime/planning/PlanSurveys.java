@@ -34,6 +34,12 @@ public final class PlanSurveys {
     /** A survey outlasts a long preparation only while each agent's latest report is no older than this. */
     private static final Duration MAX_REPORT_AGE = Duration.ofMinutes(2);
 
+    /** For this long, the survey behind a plan is as current as a second one would be when it ends. */
+    private static final Duration MAX_PLAN_AGE = Duration.ofSeconds(2);
+
+    /** The survey behind the latest plan, by cluster. */
+    private final Map<String, Planned> planned = new ConcurrentHashMap<>();
+
     /** The latest survey, by cluster. */
     private final Map<String, Taken> taken = new ConcurrentHashMap<>();
 
@@ -68,6 +74,23 @@ public final class PlanSurveys {
      * @param waited the rollout's total waiting time when it was answered
      */
     private record Taken(String plan, long term, Optional<Instant> waitBegan, Duration waited, PlanSurvey survey) {}
+
+    private record Planned(String plan, ClusterObserver.Report report) {}
+
+    /** Keeps the survey from which a plan was made. */
+    public void planned(Plan plan, ClusterObserver.Report report) {
+        planned.put(plan.cluster(), new Planned(plan.id(), report));
+    }
+
+    /** A full stop always gets a new survey, which also asks about package locks, because it has no gate before its first stop. */
+    CompletableFuture<PlanSurvey> reuseOrTake(Plan plan) {
+        Planned last = planned.remove(plan.cluster());
+        boolean recent = Duration.between(plan.createdAt(), clock.now()).abs().compareTo(MAX_PLAN_AGE) <= 0;
+        if (last == null || !last.plan().equals(plan.id()) || !recent || plan.mode() != Mode.SOFT) {
+            return take(plan);
+        }
+        return modules(plan).thenApply(modules -> new PlanSurvey(last.report(), modules));
+    }
 
     /** Asks the agents of all nodes that the plan knows. */
     CompletableFuture<PlanSurvey> take(Plan plan) {

@@ -87,13 +87,19 @@ public final class RolloutCommands {
 
     /** Applies a plan. Unless {@code mayWait} is set, refuses one that would have to wait for the calendar. */
     public CompletableFuture<RolloutState> apply(String requestId, String planRef, String by, boolean mayWait) {
+        return apply(requestId, planRef, by, mayWait, false);
+    }
+
+    /** With {@code justPlanned}, the plan's own survey may stand in for a new one. */
+    public CompletableFuture<RolloutState> apply(
+            String requestId, String planRef, String by, boolean mayWait, boolean justPlanned) {
         return proposer.prepare(() -> repeated(requestId), () -> {
             Plan plan = state.plan(planRef);
             preconditions.notApplied(plan);
             Inventory.Cluster cluster =
                     plan.operation().spansAllClusters() ? preconditions.cluster(plan) : config.cluster(plan.cluster());
             return () -> observer.tryMetricGates(plan)
-                    .thenCompose(warnings -> surveys.take(plan))
+                    .thenCompose(warnings -> justPlanned ? surveys.reuseOrTake(plan) : surveys.take(plan))
                     .thenCompose(survey -> proposer.submit(() -> repeated(requestId), () -> {
                         admission.require(plan, Optional.of(survey));
                         if (!mayWait) {

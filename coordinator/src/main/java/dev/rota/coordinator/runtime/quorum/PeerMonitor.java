@@ -6,8 +6,11 @@ import dev.rota.coordinator.port.Journal.Member;
 import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,19 +46,20 @@ public final class PeerMonitor {
                                         || !members.clustersAgree(m.name()).orElse(true)
                                         || !members.differingSettings(m.name()).isEmpty()
                                         || members.reloadProblems().containsKey(m.name())))) {
-            poll();
+            var unused = poll();
         }
     }
 
-    /** Polls all other coordinators without waiting for their responses. */
-    public void poll() {
+    /** Polls all other coordinators. The result completes when each has answered or failed. */
+    public CompletableFuture<Void> poll() {
+        List<CompletableFuture<?>> answers = new ArrayList<>();
         tell(members.own());
         for (Member other : members.all()) {
             if (!other.connected()) {
                 members.unreachable(other.name());
             } else if (!other.name().equals(members.own())) {
                 long askedNanos = System.nanoTime();
-                var unused = peers.describe(other.name()).whenComplete((described, failure) -> {
+                answers.add(peers.describe(other.name()).handle((described, failure) -> {
                     if (failure == null) {
                         Duration took = Duration.ofNanos(System.nanoTime() - askedNanos);
                         described.at().ifPresent(t -> clocks.coordinator(other.name(), t, took));
@@ -69,9 +73,11 @@ public final class PeerMonitor {
                         members.unreachable(other.name());
                         LOG.debug("coordinator {} did not report its clusters: {}", other.name(), failure);
                     }
-                });
+                    return failure == null;
+                }));
             }
         }
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new));
     }
 
     private void tell(String name) {

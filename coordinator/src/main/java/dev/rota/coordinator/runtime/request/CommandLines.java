@@ -60,6 +60,7 @@ public final class CommandLines {
                 .option("--at-close", q.getAtClose())
                 .option("--image", q.getImage())
                 .flag(q.getDeferFinalize() ? "--defer-finalize" : "--no-defer-finalize", q.hasDeferFinalize())
+                .flag(q.getWatchDrained() ? "--watch-drained" : "--no-watch-drained", q.hasWatchDrained())
                 .flag("--allow-downgrade", q.getAllowDowngrade())
                 .option("--again", q.getAgain())
                 .option("--override-notes", q.getOverrideNotes());

@@ -86,6 +86,7 @@ public final class OriginalRequest {
                                 .orElse("")));
         changed(o.deferFinalize(), defaults.deferFinalize() && plan.operation() instanceof Operation.Upgrade)
                 .ifPresent(q::setDeferFinalize);
+        changed(o.watchDrained(), defaults.watchDrained()).ifPresent(q::setWatchDrained);
         return operation(plan, q);
     }
 

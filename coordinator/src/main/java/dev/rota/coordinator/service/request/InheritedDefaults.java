@@ -48,6 +48,7 @@ public final class InheritedDefaults {
                 when(takesTurns && q.getFailure().getRetries() == 0 && !q.getNoRetries(), stored.retries()),
                 when(takesTurns && q.getFailure().getBackoffMs() == 0, stored.retryBackoff()),
                 kind == OperationKind.UPGRADE && !q.hasDeferFinalize() && stored.deferFinalize(),
+                !q.hasWatchDrained() && stored.watchDrained(),
                 stored.commands().only(phase -> inheritsCommand(q, phase, routine)));
     }
 

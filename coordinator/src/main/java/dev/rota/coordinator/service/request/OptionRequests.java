@@ -59,6 +59,7 @@ final class OptionRequests {
                 repository(q.getImage()),
                 new NodeSelection(nodes("--nodes", q.getNodesList()), nodes("--exclude", q.getExcludeList())),
                 q.getDeferFinalize(),
+                q.getWatchDrained(),
                 RestorePolicy.UNGUARDED,
                 commands(q));
     }

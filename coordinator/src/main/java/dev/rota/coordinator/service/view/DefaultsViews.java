@@ -2,6 +2,7 @@ package dev.rota.coordinator.service.view;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.yaml.Units;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
@@ -42,6 +43,9 @@ public final class DefaultsViews {
         inherited.retryBackoff().ifPresent(time -> used.add("retry-backoff: " + Units.format(time)));
         if (inherited.deferFinalize() && plan.safeguards().finalizes()) {
             used.add("defer-finalize: true");
+        }
+        if (inherited.watchDrained() && plan.mode() == Mode.FULL_STOP) {
+            used.add("watch-drained: true");
         }
         inherited
                 .commands()

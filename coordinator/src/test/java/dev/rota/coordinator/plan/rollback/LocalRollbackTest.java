@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.EntryCodec;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
@@ -61,7 +60,7 @@ class LocalRollbackTest {
         PlanResult result = rollback(d, observed(d));
         assertThat(result).isInstanceOf(PlanResult.Planned.class);
         Entry.PlanMade entry = new Entry.PlanMade("", PlanCodec.address(((PlanResult.Planned) result).plan()));
-        assertThat(EntryCodec.decode(EntryCodec.encode(entry))).isEqualTo(entry);
+        assertThat(PlanCodec.decode(PlanCodec.encode(entry.plan()))).isEqualTo(entry.plan());
         return entry.plan();
     }
 

@@ -102,7 +102,8 @@ class SqlPlanTest {
                                 "PostgreSQL\n\nAfter the upgrade, change the table:",
                                 "ALTER TABLE carts DROP COLUMN kind"))
                 .plan();
-        assertThat(lanes(plan)).containsSequence("n2 start join verify undrain", "n3 contract");
+        assertThat(lanes(plan))
+                .containsSequence("n2 start join verify undrain", "n1 verify", "n2 verify", "n3 contract");
         assertThat(manual(plan)).contains(ADD + ";");
         assertThat(plan.batches()
                         .get(plan.evidence().manual().get(0).beforeBatch())

@@ -378,13 +378,15 @@ class UpgradePlannerTest {
                 List<Phase> phases = s.plan().batches().stream()
                         .flatMap(b -> b.lane(node).stream())
                         .flatMap(l -> l.steps().stream())
+                        .filter(step -> step.check() != Plan.HealthCheck.WATCH)
                         .map(Plan.PlannedStep::phase)
                         .toList();
                 assertThat(phases.lastIndexOf(Phase.VERIFY)).isGreaterThan(phases.lastIndexOf(Phase.START));
                 assertThat(phases.lastIndexOf(Phase.UNDRAIN))
                         .satisfiesAnyOf(
                                 u -> assertThat(u).isEqualTo(-1),
-                                u -> assertThat(u).isGreaterThan(phases.lastIndexOf(Phase.VERIFY)));
+                                u -> assertThat(phases.subList(phases.lastIndexOf(Phase.START), u))
+                                        .contains(Phase.VERIFY));
             }
         }
     }

@@ -563,13 +563,13 @@ final class Generator {
                     : Math.min(RELEASES, newest + (chance(shop.has(Trait.HOPS) ? 65 : 20) ? 2 : 1));
             plan("rota plan shop --to " + ShopNode.version(to) + options() + selection()
                     + option(world.committed().rollouts().isEmpty() ? 0 : 70, "--again repaired")
-                    + option(shop.has(Trait.FINALIZE) ? 45 : 0, "--defer-finalize")
+                    + option(shop.has(Trait.FINALIZE) ? 45 : 0, "--defer-finalize") + watch(dice)
                     + window);
         } else if (dice < 42) {
             rollback();
         } else if (dice < 62) {
             plan("rota plan shop --rollback-of " + pick("UPGRADE", "ROLLOUT") + option(20, "--from-backups")
-                    + option(40, "--accept-loss") + option(5, "--no-backup") + options() + window);
+                    + option(40, "--accept-loss") + option(5, "--no-backup") + options() + watch(dice) + window);
         } else if (dice < 68) {
             plan("rota plan shop --to " + ShopNode.version(Math.max(1, newest - 1)) + " --allow-downgrade" + options()
                     + window);
@@ -773,6 +773,11 @@ final class Generator {
 
     private Commands.Output line(String line) {
         return session.run(line);
+    }
+
+    /** Half of these plans have a stable time, and a third of those keep a full stop drained for it. */
+    private static String watch(int dice) {
+        return (dice % 2 == 0 ? " --stable 6" : "") + (dice % 6 == 2 ? " --watch-drained" : "");
     }
 
     private String option(int percent, String option) {

@@ -30,8 +30,9 @@ record ManualWork(OperatorWorld world, Shop shop, Commands commands) {
             return false;
         }
         if (world.wasChangedOutside() && text.contains("own procedure")) {
+            String before = situation();
             upgradeManually();
-            return true;
+            return !situation().equals(before);
         }
         String calendar = switch (first.getCode()) {
             case "FROZEN" -> "rota freezes remove sale";

@@ -131,6 +131,12 @@ final class PlanCommands {
                 .setNoBackup(a.has("--no-backup"))
                 .setRestart(a.at(1).equals("restart"))
                 .setBackup(a.at(1).equals("backup"));
+        if (a.has("--stable")) {
+            q.setGateStableMs(1_000 * a.number("--stable"));
+        }
+        if (a.has("--watch-drained")) {
+            q.setWatchDrained(true);
+        }
         if (a.has("--defer-finalize")) {
             q.setDeferFinalize(true);
         }

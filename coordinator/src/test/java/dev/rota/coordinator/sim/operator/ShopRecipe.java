@@ -66,6 +66,9 @@ final class ShopRecipe {
         text.append("path: {rule: ")
                 .append(has(Trait.HOPS) ? "every-release" : "direct")
                 .append("}\n");
+        if (!has(Trait.SHARED)) {
+            text.append("test_drained: true\n");
+        }
         line(Trait.SHARED, "shared_data: true");
         line(Trait.SHRINK, "full_stop: {strategy: shrink}");
         if (revision != CORRECTED) {
