@@ -52,9 +52,7 @@ public final class CertificateRenewal implements Benchmark {
         for (int i = 0; i < ROUNDS; i++) {
             String fingerprint = certificates.renew(DAYS);
             long begun = System.nanoTime();
-            stage.rota()
-                    .rota("reconfigure", "chat", "--apply", "--wait", "--stable", "0s")
-                    .orThrow("rota reconfigure");
+            stage.rota().rota("reconfigure", "chat", "--apply", "--wait").orThrow("rota reconfigure");
             command[i] = (System.nanoTime() - begun) / 1e9;
             JsonObject ended = EjabberdUpgrades.saved(stage.rota().rollout(), "certificate");
             rollout[i] = (Json.number(ended, "productMs") + Json.number(ended, "overheadMs")) / 1000.0;

@@ -6,7 +6,7 @@ about: XMPP server; its nodes form a Mnesia cluster, and store their data there 
 version:
   scheme: dotted
   series: 2
-  detect: {run: [sh, "${script.node}", version], capture: '^(?<version>\d\S*)$'}
+  detect: {run: [sh, "${script.node}", cluster], capture: '^(?<version>\d[^\s@]*)$'}
 # The newest release whose source was checked for hazards.
 newest: "26.07"
 path:
@@ -162,7 +162,7 @@ environment:
 discover: {run: [sh, "${script.discover}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey: {run: [sh, "${script.node}", survey], each: '^(?<name>\w+)=(?<value>.*)$'}
 member: "${erlang_node}"
-members: {run: [sh, "${script.node}", members], each: '^(?<member>\S+@\S+)$'}
+members: {run: [sh, "${script.node}", cluster], each: '^(?<member>\S+@\S+)$'}
 replicas: {run: [sh, "${script.node}", sizes], each: '^(?<name>[^=\s]+)=(?<value>.+)$'}
 health:
   - run: [sh, "${script.node}", health]

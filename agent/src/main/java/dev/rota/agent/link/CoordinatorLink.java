@@ -302,6 +302,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                 copies.resend();
             }
             case RUN_STEP -> {
+                Optional.ofNullable(observations).ifPresent(queue -> queue.stepRequested(message.getRunStep()));
                 steps.run(message.getRunStep());
                 if (steps.busy()) {
                     copies.interrupt(

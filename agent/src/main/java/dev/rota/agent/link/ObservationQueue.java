@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.wire.agent.v1.RunStep;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.configuration.ConfigurationMonitor;
 import dev.rota.agent.action.observe.ErrorLog;
@@ -8,6 +9,7 @@ import dev.rota.agent.action.observe.ProjectFingerprint;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
+import dev.rota.contract.Activation;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.internal.ComposeProducts;
@@ -50,6 +52,9 @@ final class ObservationQueue {
     private final ProjectFingerprint fingerprint = new ProjectFingerprint();
     private ContextFactory revision;
 
+    /** Whether the latest step belongs to a reload of the configuration. */
+    private boolean keepsModules;
+
     ObservationQueue(
             ContextFactory contexts,
             StaleModules stale,
@@ -79,10 +84,15 @@ final class ObservationQueue {
         idle.forget();
     }
 
+    /** Call it when a step is requested. */
+    void stepRequested(RunStep order) {
+        keepsModules = order.getActivation().equals(Activation.RELOAD.label());
+    }
+
     /** Call it when a step has ended. The phase {@code verify} follows every change of the modules. */
     void stepEnded(StepId step) {
         invalidate();
-        if (step.getPhase().equals(Phase.VERIFY.label())) {
+        if (step.getPhase().equals(Phase.VERIFY.label()) && !keepsModules) {
             hotFixes.invalidate();
         }
     }

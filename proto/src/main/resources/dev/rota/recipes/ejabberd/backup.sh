@@ -21,6 +21,15 @@ require_room() {
   [ "$(free_kb "$directory")" -ge "$3" ] || fail "$(($3 / 1024 + 1)) MB must be free at $directory for $1"
 }
 
+# Mnesia replaces files in the spool at any time. Of a directory, tar takes only the owner and the mode.
+only_directories_changed() {
+  [ -s "$directory/errors" ] || return 1
+  while IFS= read -r complaint; do
+    changed=${complaint%: file changed as we read it}
+    [ "$changed" != "$complaint" ] && [ -d "${changed#tar: }" ] || return 1
+  done <"$directory/errors"
+}
+
 # Copies a file or a tree below another directory, following links; a link that leads nowhere holds no data.
 copy() {
   {
@@ -33,7 +42,8 @@ copy() {
       fail "cannot list all files of $PWD/$1 for the backup"
   } >"$directory/list"
   LC_ALL=C sort --zero-terminated --output "$directory/list" "$directory/list"
-  tar --create --file "$directory/files.tar" --dereference --hard-dereference --no-recursion --null --files-from "$directory/list"
+  LC_ALL=C tar --create --file "$directory/files.tar" --dereference --hard-dereference --no-recursion --null --files-from "$directory/list" \
+    2>"$directory/errors" || only_directories_changed || { cat "$directory/errors" >&2 && exit 1; }
   tar --extract --file "$directory/files.tar" --preserve-permissions --directory "$2"
 }
 

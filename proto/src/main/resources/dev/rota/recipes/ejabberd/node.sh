@@ -128,7 +128,7 @@ start_member() {
 }
 
 case $1 in
-  version | members) status "$1" ;;
+  version | cluster) status "$1" ;;
   health) first_program=$ROTA_STATUS_ERL && evaluate "$ROTA_DATABASE_ERL" Command=health "C2s=$ROTA_C2S" Id= Apply=no Backup=no ;;
   sizes) tables sizes ;;
   census) preamble=$ROTA_WRITTEN_ERL && evaluate "$2" "Ignored=$ROTA_IGNORED_TABLES" ;;

@@ -56,7 +56,8 @@ LocalRooms = fun() ->
 end,
 case Command of
     "version" -> Say("~ts", [element(2, application:get_key(ejabberd, vsn))]);
-    "members" -> [Say("~s", [Node]) || Node <- mnesia:system_info(running_db_nodes)];
+    %% Both at once, because an observation runs a command only once for all queries that have it.
+    "cluster" -> [Say("~ts", [Line]) || Line <- [element(2, application:get_key(ejabberd, vsn)) | mnesia:system_info(running_db_nodes)]];
     "health" -> Drained orelse Listening();
     "listening" -> Listening();
     "stream" ->

@@ -75,7 +75,7 @@ public final class ProductObserver {
     /** Observes the product. Takes at most a little over ten seconds. */
     public Result observe(boolean withReplicas, boolean withMaster) throws InterruptedException {
         List<String> problems = new ArrayList<>();
-        ProductQueries product = new ProductQueries(context);
+        ProductQueries product = ProductQueries.sharing(context);
         Deadline deadline = Deadline.in(LIMIT, context.clock());
         boolean clustered = context.recipe().members().isPresent();
         boolean replicated = withReplicas && context.recipe().replicas().isPresent();

@@ -1,5 +1,8 @@
 package dev.rota.agent.action.observe;
 
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ContainerAddress;
 import dev.rota.agent.action.api.Deadline;
@@ -20,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -31,19 +35,34 @@ import java.util.regex.Pattern;
 /** Runs the recipe's queries against the local product, with limits on time and response size. */
 public final class ProductQueries {
     static final Duration HTTP_LIMIT = Duration.ofSeconds(5);
+    private static final Duration COMMAND_LIMIT = Duration.ofSeconds(10);
     private static final int MAX_PAIRS = 1_000;
 
     private final StepContext context;
     private final Duration commandLimit;
 
+    /** The result of each command or request, if queries share them. */
+    private final Optional<Map<Work, FutureTask<QueryResult>>> shared;
+
     public ProductQueries(StepContext context) {
-        this(context, Duration.ofSeconds(10));
+        this(context, COMMAND_LIMIT);
     }
 
     /** Each command ends after {@code commandLimit}, even if the caller's deadline is later. */
     public ProductQueries(StepContext context, Duration commandLimit) {
+        this(context, commandLimit, Optional.empty());
+    }
+
+    private ProductQueries(
+            StepContext context, Duration commandLimit, Optional<Map<Work, FutureTask<QueryResult>>> shared) {
         this.context = context;
         this.commandLimit = commandLimit;
+        this.shared = shared;
+    }
+
+    /** For the queries of one observation: those with the same command or request run it once. */
+    static ProductQueries sharing(StepContext context) {
+        return new ProductQueries(context, COMMAND_LIMIT, Optional.of(new ConcurrentHashMap<>()));
     }
 
     /** The running version. Fails if the product is stopped or reports none. */
@@ -191,7 +210,7 @@ public final class ProductQueries {
             throws ActionFailure, InterruptedException {
         Work source = context.values().source(query);
         Duration time = deadline.remaining(limit);
-        QueryResult asked = source instanceof Work.Run run ? command(run, time) : http((Work.Http) source, time);
+        QueryResult asked = shared.isPresent() ? once(shared.get(), source, time) : result(source, time);
         if (asked.refusal().isPresent()) {
             throw new ActionFailure(
                     StepCode.NOT_PROVEN,
@@ -205,6 +224,25 @@ public final class ProductQueries {
                             + " is too long to be read completely; make the recipe's query print less");
         }
         return asked.answer();
+    }
+
+    private QueryResult result(Work source, Duration limit) throws InterruptedException {
+        return source instanceof Work.Run run ? command(run, limit) : http((Work.Http) source, limit);
+    }
+
+    private QueryResult once(Map<Work, FutureTask<QueryResult>> results, Work source, Duration limit)
+            throws InterruptedException {
+        FutureTask<QueryResult> task =
+                results.computeIfAbsent(source, first -> new FutureTask<>(() -> result(first, limit)));
+        // Only the first caller runs it.
+        task.run();
+        try {
+            return task.get();
+        } catch (ExecutionException e) {
+            return QueryResult.failed(
+                    "",
+                    String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+        }
     }
 
     /** The output of a query, with the reason if it failed. */

@@ -673,6 +673,12 @@ public final class Dispatcher {
             rotaGates.observe(rollout, look.node(), view -> looked(rollout, look, view, List.of()));
         } else if (look.purpose() == GatePurpose.TAKE_OUT) {
             blockers.ask(rollout, answers -> takeOut(rollout, look, nodes, answers));
+        } else if (gate.pause.equals(FIRST_PAUSE) && precedesSmokeGate(rollout, look)) {
+            Instant asked = clock.now();
+            looks.start(nodes, questions(rollout, look).setSmoke(true), Set.of(), view -> {
+                recent.seenWithTests(look, asked, view);
+                looked(rollout, look, view, List.of());
+            });
         } else if (look.purpose() == GatePurpose.VERIFY || look.purpose() == GatePurpose.STOP) {
             sharedRounds.observe(
                     look, done -> looks.start(nodes, questions(rollout, look), Set.of(), done), (asked, view) -> {
@@ -681,11 +687,27 @@ public final class Dispatcher {
                     });
         } else {
             Instant asked = clock.now();
-            looks.start(nodes, questions(rollout, look), Set.of(), view -> {
-                recent.seen(look, asked, view);
-                looked(rollout, look, view, List.of());
-            });
+            recent.forSmokeGate(look, asked)
+                    .ifPresentOrElse(
+                            view -> looked(rollout, look, view, List.of()),
+                            () -> looks.start(nodes, questions(rollout, look), Set.of(), view -> {
+                                recent.seen(look, asked, view);
+                                looked(rollout, look, view, List.of());
+                            }));
         }
+    }
+
+    /** After a reload of the configuration, no step and no wait lies between the health gate and the smoke gate, so one observation serves both. */
+    private static boolean precedesSmokeGate(RolloutState rollout, Effect.ObserveGate look) {
+        Plan plan = rollout.plan();
+        List<Plan.PlannedStep> lane = rollout.lane(look.node());
+        return look.purpose() == GatePurpose.VERIFY
+                && plan.activation(look.node()).equals(Optional.of(Activation.RELOAD))
+                && plan.monitoringPolicy().runsSmokeTests()
+                && plan.gate().stable().isZero()
+                && rollout.rollbacks().isEmpty()
+                && rollout.batchNodes().count() == 1
+                && lane.get(lane.size() - 1).phase() == Phase.VERIFY;
     }
 
     /** Evaluates a take-out gate once the blockers have responded. Cached observations are reused if they are still recent. */

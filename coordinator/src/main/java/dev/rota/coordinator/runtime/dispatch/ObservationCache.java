@@ -35,14 +35,34 @@ final class ObservationCache {
 
     private final Map<String, View> last = new HashMap<>();
 
-    private record View(Instant asked, boolean replicas, SortedMap<String, NodeObservation> nodes) {}
+    /** {@code tested} is set while its smoke tests await their gate. */
+    private record View(Instant asked, boolean replicas, boolean tested, SortedMap<String, NodeObservation> nodes) {}
 
     /** Caches the observations of a health or smoke gate, which were requested at {@code asked}. */
     void seen(Effect.ObserveGate look, Instant asked, SortedMap<String, NodeObservation> nodes) {
         last.values().removeIf(v -> v.asked.plus(LONGEST).isBefore(asked));
         if (look.purpose() == GatePurpose.VERIFY || look.purpose() == GatePurpose.SMOKE) {
-            last.put(look.rolloutId(), new View(asked, look.replicas(), nodes));
+            last.put(look.rolloutId(), new View(asked, look.replicas(), false, nodes));
         }
+    }
+
+    /** Caches the observations of a health gate that also ran the smoke tests. */
+    void seenWithTests(Effect.ObserveGate look, Instant asked, SortedMap<String, NodeObservation> nodes) {
+        last.put(look.rolloutId(), new View(asked, look.replicas(), true, nodes));
+    }
+
+    /** Takes those for the first poll of the smoke gate. They stay usable for the take-out gate. */
+    Optional<SortedMap<String, NodeObservation>> forSmokeGate(Effect.ObserveGate look, Instant now) {
+        View view = last.get(look.rolloutId());
+        if (look.purpose() != GatePurpose.SMOKE || view == null || !view.tested || !isRecent(view, now)) {
+            return Optional.empty();
+        }
+        last.put(look.rolloutId(), new View(view.asked, view.replicas, false, view.nodes));
+        return Optional.of(reused(view.nodes));
+    }
+
+    private static boolean isRecent(View view, Instant now) {
+        return !now.isBefore(view.asked) && !now.isAfter(view.asked.plus(LONGEST));
     }
 
     /** Invalidates the rollout's observations when a step is dispatched, unless its phase is harmless. */
@@ -58,11 +78,7 @@ final class ObservationCache {
             return Optional.empty();
         }
         View view = last.remove(look.rolloutId());
-        if (view == null
-                || look.smoke()
-                || (look.replicas() && !view.replicas)
-                || now.isBefore(view.asked)
-                || now.isAfter(view.asked.plus(LONGEST))) {
+        if (view == null || look.smoke() || (look.replicas() && !view.replicas) || !isRecent(view, now)) {
             return Optional.empty();
         }
         return Optional.of(reused(view.nodes));
