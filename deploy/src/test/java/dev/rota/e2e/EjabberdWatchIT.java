@@ -24,7 +24,7 @@ class EjabberdWatchIT {
             cluster.start(Map.of());
             operator.seed();
             cluster.addReleases();
-            JsonObject plan = cluster.rota().plan("24.12", "--stable", "10m", "--gate-retry", "8s");
+            JsonObject plan = cluster.rota().plan("24.12", "--stable", "25s", "--gate-retry", "8s");
             assertThat(plan.toString()).contains("--watch-drained");
             cluster.rota("apply", Json.text(plan, "id")).orThrow("rota apply");
             while (cluster.hosts()
@@ -47,8 +47,7 @@ class EjabberdWatchIT {
             assertThat(refused.exit()).isNotZero();
             assertThat(refused.toString()).contains("DATA_LOST");
 
-            cluster.rota("rollback", "chat", "--yes", "--accept-loss", "--stable", "1s")
-                    .orThrow("the rollback");
+            cluster.rota("rollback", "chat", "--yes", "--accept-loss").orThrow("the rollback");
             operator.assertIntact("23.01");
             assertThat(cluster.sh(
                             "n2", "find /var/lib -path '*replaced*' -name 'passwd.*' -exec grep -l latecomer {} +"))

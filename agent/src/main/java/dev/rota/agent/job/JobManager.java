@@ -79,6 +79,7 @@ public final class JobManager implements AutoCloseable {
     private static final Duration RETRY_WRITE = Duration.ofSeconds(1);
 
     private final StepTargets subjects;
+    private volatile String unitsAskedIn = "";
     /** The product's contexts. Their paths and clock apply to every step. */
     private final ContextFactory contexts;
 
@@ -395,7 +396,7 @@ public final class JobManager implements AutoCloseable {
                     noRoom.get(), StepMeasurements.begin(contexts.clock().instant()));
         }
         if (BEGIN_A_TURN.contains(id.phase()) && order.getId().getNode().equals(about.node())) {
-            new SystemdUnits(about.places()).remember(order.getId().getRolloutId());
+            rememberUnits(about.places(), order.getId().getRolloutId());
             errors.beginTurn(order.getId().getRolloutId(), contexts.observation());
         }
         boolean restores = !order.getValuesOrDefault(Values.HOP_RESTORE, "").isEmpty()
@@ -592,5 +593,13 @@ public final class JobManager implements AutoCloseable {
 
     private static String text(StepId id) {
         return id.getRolloutId() + " " + id.getNode() + " " + id.getPhase() + " " + id.getAttempt();
+    }
+
+    /** A host without systemd has no record that would keep each step from asking again. */
+    private void rememberUnits(DataLayout places, String rollout) throws IOException, InterruptedException {
+        if (SystemdUnits.booted() || !rollout.equals(unitsAskedIn)) {
+            new SystemdUnits(places).remember(rollout);
+            unitsAskedIn = rollout;
+        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.rota.agent.link;
 
-import dev.rota.wire.agent.v1.RunStep;
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.configuration.ConfigurationMonitor;
 import dev.rota.agent.action.observe.ErrorLog;
@@ -9,12 +8,12 @@ import dev.rota.agent.action.observe.ProjectFingerprint;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StaleModules;
-import dev.rota.contract.Activation;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.Observe;
+import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepId;
 import java.io.IOException;
 import java.time.Clock;
@@ -52,8 +51,8 @@ final class ObservationQueue {
     private final ProjectFingerprint fingerprint = new ProjectFingerprint();
     private ContextFactory revision;
 
-    /** Whether the latest step belongs to a reload of the configuration. */
-    private boolean keepsModules;
+    /** The phase that follows a change of the modules in the latest step's rollout. After a restart, clients must not wait for the query. */
+    private Phase modulesChanged = Phase.VERIFY;
 
     ObservationQueue(
             ContextFactory contexts,
@@ -86,13 +85,14 @@ final class ObservationQueue {
 
     /** Call it when a step is requested. */
     void stepRequested(RunStep order) {
-        keepsModules = order.getActivation().equals(Activation.RELOAD.label());
+        boolean undrains = !order.getModules() && revision.recipe().phases().containsKey(Phase.UNDRAIN);
+        modulesChanged = undrains ? Phase.UNDRAIN : Phase.VERIFY;
     }
 
-    /** Call it when a step has ended. The phase {@code verify} follows every change of the modules. */
+    /** Call it when a step has ended.  */
     void stepEnded(StepId step) {
         invalidate();
-        if (step.getPhase().equals(Phase.VERIFY.label()) && !keepsModules) {
+        if (step.getPhase().equals(modulesChanged.label())) {
             hotFixes.invalidate();
         }
     }

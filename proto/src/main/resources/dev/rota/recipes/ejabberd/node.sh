@@ -46,8 +46,9 @@ remove_fence() {
 # Prints what is wrong with the unit of a running node.
 unit_problem() {
   [ -n "$ROTA_UNIT" ] || return 0
-  state="$(unit_property ActiveState) ($(unit_property SubState))"
-  if ! grep -qF "/$(unit_property Id)" "/proc/$(vm_pid)/cgroup"; then
+  properties=$(systemctl show --property ActiveState,SubState,Id -- "$ROTA_UNIT") || true
+  state="$(field ActiveState "$properties") ($(field SubState "$properties"))"
+  if ! grep -qF "/$(field Id "$properties")" "/proc/$(vm_pid)/cgroup"; then
     echo "ejabberd runs outside its unit $ROTA_UNIT"
   elif [ "$state" != "active (running)" ] && [ "$state" != "active (exited)" ]; then
     echo "the unit $ROTA_UNIT is $state, not active (running); systemd will kill a node that was not restarted after join_cluster"
@@ -67,7 +68,7 @@ stop() {
   for pid in $(all_vms); do refuse_namesake "$pid"; done
   add_fence
   # systemctl would only wait for its time-out on a unit that is stuck in "deactivating".
-  if runs; then ctl stop >/dev/null 2>&1 || { pid=$(vm_pid) && kill "$pid"; } || true; fi
+  if runs; then { status stop || ctl stop; } >/dev/null 2>&1 || { pid=$(vm_pid) && kill "$pid"; } || true; fi
   if [ -n "$ROTA_UNIT" ]; then systemctl stop --no-block -- "$ROTA_UNIT"; fi
   # A VM that waits for tables ignores requests to stop. Mnesia recovers from its log.
   deadline=$(($(elapsed) + 120))

@@ -58,6 +58,12 @@ case Command of
     "version" -> Say("~ts", [element(2, application:get_key(ejabberd, vsn))]);
     %% Both at once, because an observation runs a command only once for all queries that have it.
     "cluster" -> [Say("~ts", [Line]) || Line <- [element(2, application:get_key(ejabberd, vsn)) | mnesia:system_info(running_db_nodes)]];
+    %% What ejabberdctl stop does, without the VM that it would start first.
+    "stop" ->
+        {module, _} = code:ensure_loaded(ejabberd_admin),
+        Stop = case erlang:function_exported(ejabberd_admin, stop, 0) of true -> fun ejabberd_admin:stop/0; false -> fun init:stop/0 end,
+        %% It outlives this call, so it must not write to the caller.
+        spawn(fun() -> group_leader(whereis(init), self()), try Stop() after init:stop() end end);
     "health" -> Drained orelse Listening();
     "listening" -> Listening();
     "stream" ->

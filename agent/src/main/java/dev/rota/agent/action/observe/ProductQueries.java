@@ -1,8 +1,5 @@
 package dev.rota.agent.action.observe;
 
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.FutureTask;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ContainerAddress;
 import dev.rota.agent.action.api.Deadline;
@@ -29,6 +26,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

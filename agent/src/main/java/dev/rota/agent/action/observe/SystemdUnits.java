@@ -38,7 +38,8 @@ public final class SystemdUnits {
         this.systemctl = systemctl;
     }
 
-    static boolean booted() {
+    /** Whether systemd is this host's init. */
+    public static boolean booted() {
         return Files.isDirectory(BOOTED);
     }
 
