@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's installation on four hosts without Java, up to an upgraded ejabberd. No file is edited and no key is copied. */
+/** The README's installation on four hosts without Java, up to an upgraded ejabberd, a hot fix and a scheduled script. No file is edited and no key is copied. */
 @Tag("soak")
 class FreshHostsIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("rota.repository", ".."));
@@ -84,7 +84,33 @@ class FreshHostsIT {
             assertThat(hosts.sh("c1", "stat -c %U /proc/$(systemctl show --value -p MainPID rota-coordinator)"))
                     .isEqualTo("rota");
             assertThat(hosts.sh("c1", "rota doctor && rota identities list")).containsPattern("n3 +agent +- +valid");
+            waysOut(hosts);
+            hotFix(hosts);
+            maintenanceWindow(hosts);
         }
+    }
+
+    private static void waysOut(SystemdHosts hosts) throws IOException, InterruptedException {
+        assertThat(hosts.run("c1", readme("rota recover")).exit()).isZero();
+        Processes.Outcome rollback =
+                hosts.run("c1", "echo y | NO_COLOR=1 script -qec \"$1\" /dev/null", readme("rota rollback"));
+        assertThat(rollback.exit()).as(rollback.output()).isEqualTo(Scene.REFUSED);
+        assertThat(rollback.output()).contains("--accept-loss");
+    }
+
+    private static void hotFix(SystemdHosts hosts) throws IOException, InterruptedException {
+        Files.copy(REPOSITORY.resolve("deploy/src/test/resources/ejabberd-hot-fixes.sh"), hosts.shared().resolve("fixes.sh"));
+        hosts.sh("n1", ". /shared/fixes.sh; patched mod_ping 's/Ping query is incorrect/Bad ping/'");
+        hosts.sh("c1", "cd /shared/fix; " + readme("rota reload"));
+        assertThat(hosts.sh("c1", "rota status")).contains("mod_ping on n1, n2, n3");
+    }
+
+    private static void maintenanceWindow(SystemdHosts hosts) throws IOException, InterruptedException {
+        String script = Files.readString(REPOSITORY.resolve("README.md")).split("```yaml\n", -1)[1].split("```", -1)[0];
+        Files.writeString(hosts.shared().resolve("sunday.yaml"), script);
+        hosts.sh("c1", readme("rota windows add"));
+        hosts.sh("c1", "cd /shared; " + readme("rota run"));
+        assertThat(hosts.sh("c1", "rota run list")).contains("sunday");
     }
 
     /** The README's counts are those of the vendor's notes. The demonstration's summaries have other steps. */

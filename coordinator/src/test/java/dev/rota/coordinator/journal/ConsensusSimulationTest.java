@@ -17,9 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Logs on disks that lose power, tear, run full and lie, behind a network that breaks. {@code -Dconsensus.seed=N} repeats one run. */
-@Tag("core")
 class ConsensusSimulationTest {
     private static final int SEEDS = 300;
+    private static final int SAMPLE_STEP = 7;
     /** Some mistakes need more than one misfortune to show; most end with the first few seeds. */
     private static final int PLANTED_SEEDS = 4000;
 
@@ -40,6 +40,17 @@ class ConsensusSimulationTest {
     }
 
     @Test
+    @Tag("soak")
+    void noSampledSeedLosesAnAcknowledgedEntry() throws IOException {
+        long acknowledged = 0;
+        for (long seed = 1; seed <= SEEDS; seed += SAMPLE_STEP) {
+            acknowledged += run(seed).acknowledged();
+        }
+        assertThat(acknowledged).isPositive();
+    }
+
+    @Test
+    @Tag("core")
     void nothingAcknowledgedIsLostAndAllMembersBecomeTheSame() throws IOException {
         Long one = Long.getLong("consensus.seed");
         long powerLosses = 0;
@@ -66,6 +77,7 @@ class ConsensusSimulationTest {
     }
 
     @ParameterizedTest
+    @Tag("core")
     @EnumSource(value = Plant.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
     void everyMistakeThatIsPlantedIsNoticed(Plant plant) {
         assertThatThrownBy(() -> {
@@ -88,7 +100,7 @@ class ConsensusSimulationTest {
             List<String> lines = world.trace();
             throw new AssertionError(
                     e.getMessage() + "\nrepeat with ./mvnw -pl coordinator -am test -Dtest=ConsensusSimulationTest"
-                            + " -Dsurefire.failIfNoSpecifiedTests=false -Dconsensus.seed=" + seed + "\n"
+                            + " -Dsurefire.failIfNoSpecifiedTests=false -Dgroups=core -Dconsensus.seed=" + seed + "\n"
                             + String.join("\n", lines.subList(Math.max(0, lines.size() - 40), lines.size())),
                     e);
         }

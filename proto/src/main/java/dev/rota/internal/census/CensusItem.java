@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * One line of a census, as {@code reference/census.md} describes it.
+ * One line of a census, as {@code how-to/census.md} describes it.
  *
  * @param value empty, a count, or a definition that begins with {@code #}
  */
