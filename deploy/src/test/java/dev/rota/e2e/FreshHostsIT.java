@@ -99,14 +99,18 @@ class FreshHostsIT {
     }
 
     private static void hotFix(SystemdHosts hosts) throws IOException, InterruptedException {
-        Files.copy(REPOSITORY.resolve("deploy/src/test/resources/ejabberd-hot-fixes.sh"), hosts.shared().resolve("fixes.sh"));
+        Files.copy(
+                REPOSITORY.resolve("deploy/src/test/resources/ejabberd-hot-fixes.sh"),
+                hosts.shared().resolve("fixes.sh"));
         hosts.sh("n1", ". /shared/fixes.sh; patched mod_ping 's/Ping query is incorrect/Bad ping/'");
         hosts.sh("c1", "cd /shared/fix; " + readme("rota reload"));
         assertThat(hosts.sh("c1", "rota status")).contains("mod_ping on n1, n2, n3");
     }
 
     private static void maintenanceWindow(SystemdHosts hosts) throws IOException, InterruptedException {
-        String script = Files.readString(REPOSITORY.resolve("README.md")).split("```yaml\n", -1)[1].split("```", -1)[0];
+        String script = Files.readString(REPOSITORY.resolve("README.md"))
+                .split("```yaml\n", -1)[1]
+                .split("```", -1)[0];
         Files.writeString(hosts.shared().resolve("sunday.yaml"), script);
         hosts.sh("c1", readme("rota windows add"));
         hosts.sh("c1", "cd /shared; " + readme("rota run"));
