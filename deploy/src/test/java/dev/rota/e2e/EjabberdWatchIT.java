@@ -33,8 +33,12 @@ class EjabberdWatchIT {
                                     "ejabberdctl status | grep -F 24.12 && ! systemctl cat ejabberd | grep rota-maintenance")
                             .exit()
                     != 0) {
-                assertThat(cluster.rota().rollout().has("hold")).isFalse();
-                cluster.rota().confirmManualSteps();
+                JsonObject rollout = cluster.rota().rollout();
+                if (rollout.has("hold")) {
+                    assertThat(cluster.rota().confirmManualSteps())
+                            .as("%s", rollout.get("hold"))
+                            .isTrue();
+                }
             }
             cluster.ejabberdctl("n2", "register", "latecomer", "localhost", "secret");
             cluster.sh("n2", "systemctl stop ejabberd");

@@ -267,7 +267,11 @@ final class HealthGate {
             return;
         }
         Version expected = back ? state.versionBefore(node) : hop.to();
-        if (!own.version().equals(Optional.of(expected))) {
+        // A watched node has shown its version, so a missing one only means that it has stopped answering.
+        boolean wentDown = own.version().isEmpty()
+                && !own.healthy()
+                && state.healthCheck(node, gate.step()) == Plan.HealthCheck.WATCH;
+        if (!wentDown && !own.version().equals(Optional.of(expected))) {
             String found = own.version().map(v -> "found " + v).orElse("but the node reports none");
             add(HoldCode.VERSION_WRONG, "expected version " + expected + ", " + found);
         }
