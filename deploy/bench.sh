@@ -18,8 +18,8 @@
 #              rollouts with no browser, a watching one and stalled ones; takes about four minutes.
 #              BENCH_JAVA_OPTS=-Dbench.console.screenshots=DIR saves a picture of each page
 #   failover   how long three coordinators take to elect a new leader
-#   ejabberd   the duration and overhead of a soft upgrade, and the downtime of a full stop against a bare upgrade of one node; needs root and takes about
-#              nine minutes. ROTA_EJABBERD_RELEASES may name a directory with the packages of the real 23.04
+#   ejabberd   the duration and overhead of a soft upgrade, and the downtime of a full stop behind haproxy against a bare upgrade of one node; needs root and takes about
+#              twenty minutes. ROTA_EJABBERD_RELEASES may name a directory with the packages of the real 23.04
 #   census     what the census adds to that soft upgrade, and how its time grows with ten times the data; needs root
 #   certificate
 #              `rota reconfigure` of a new certificate on three ejabberd nodes, against a loop of `systemctl reload`; needs root

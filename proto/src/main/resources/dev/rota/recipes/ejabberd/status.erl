@@ -58,12 +58,11 @@ case Command of
     "version" -> Say("~ts", [element(2, application:get_key(ejabberd, vsn))]);
     %% Both at once, because an observation runs a command only once for all queries that have it.
     "cluster" -> [Say("~ts", [Line]) || Line <- [element(2, application:get_key(ejabberd, vsn)) | mnesia:system_info(running_db_nodes)]];
-    %% What ejabberdctl stop does, without the VM that it would start first.
+    %% What ejabberdctl stop does, without the VM that it would start first. If it returned earlier, a unit's ExecStop would poll for seconds.
     "stop" ->
         {module, _} = code:ensure_loaded(ejabberd_admin),
         Stop = case erlang:function_exported(ejabberd_admin, stop, 0) of true -> fun ejabberd_admin:stop/0; false -> fun init:stop/0 end,
-        %% It outlives this call, so it must not write to the caller.
-        spawn(fun() -> group_leader(whereis(init), self()), try Stop() after init:stop() end end);
+        Stop();
     "health" -> Drained orelse Listening();
     "listening" -> Listening();
     "stream" ->
