@@ -73,7 +73,8 @@ class YamlExamplesTest {
             case "# coordinator.yaml" -> CoordinatorConfig.load(write(complete(example, COORDINATOR)));
             case "# agent.yaml" -> loadAgent(write(complete(example, AGENT)));
             case "# recipe" -> RecipeLoader.load(completeRecipe(example), page.toString());
-            case "# script" -> assertThat(page.file().getFileName().toString()).isIn("scripts.md", "backups.md");
+            case "# script" ->
+                assertThat(page.file().getFileName().toString()).isIn("scripts.md", "backups.md", "README.md");
             default -> throw new AssertionError(page + " has an example of no known kind: " + kind);
         }
     }

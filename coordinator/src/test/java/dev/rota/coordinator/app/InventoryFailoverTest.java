@@ -192,7 +192,11 @@ class InventoryFailoverTest {
 
         Path moved = directory.resolve("moved");
         reload(leader, changed + target.formatted(moved) + "heartbeat: 1s\n");
-        assertThat(problems(leader, "CONFIGURATION")).singleElement().asString().endsWith("need a restart: heartbeat");
+        assertThat(problems(leader, "CONFIGURATION"))
+                .as("the leader's restart, and each follower's other settings")
+                .hasSize(running.size())
+                .filteredOn(problem -> problem.endsWith("need a restart: heartbeat"))
+                .hasSize(1);
         assertThat(operator(leader)
                         .releaseAll(ReleaseAllRequest.newBuilder()
                                 .setRequestId("release")
