@@ -55,7 +55,18 @@ public final class DowntimeForecast {
                 + (manual.isEmpty()
                         ? ""
                         : ", plus the manual " + (manual.size() == 1 ? "step " : "steps ") + String.join(", ", manual))
-                + (partial.isEmpty() ? "" : "; " + partial);
+                + (partial.isEmpty() ? "" : "; " + partial)
+                + lossAfterReturn(plan);
+    }
+
+    private static String lossAfterReturn(Plan plan) {
+        boolean loses = !RollbackStatement.recovers(plan)
+                && plan.getBatchesList().stream()
+                        .anyMatch(batch ->
+                                batch.getWatches() && batch.getReversibility().equals("with-restore"));
+        return loses
+                ? "; the release is then watched while it serves, and a rollback loses what is written from then on"
+                : "";
     }
 
     /** The roles and shards that have no other node during a soft turn, and the clusters that run only on the patched hosts. */

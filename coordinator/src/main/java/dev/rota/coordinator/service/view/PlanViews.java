@@ -342,7 +342,7 @@ public final class PlanViews {
     }
 
     private static Batch.Builder batch(Plan.Batch batch) {
-        Batch.Builder b = Batch.newBuilder().setTitle(batch.title());
+        Batch.Builder b = Batch.newBuilder().setTitle(batch.title()).setWatches(batch.watches());
         batch.lanes()
                 .forEach(l -> b.addLanes(Lane.newBuilder()
                         .setNode(l.node())
