@@ -64,11 +64,14 @@ container_problem() {
   fi
 }
 
+# erl_call would wait for a frozen VM without end. A launcher has no effect in a container.
+stop_directly() (! in_compose && launcher='timeout 20' && status stop)
+
 stop() {
   for pid in $(all_vms); do refuse_namesake "$pid"; done
   add_fence
   # systemctl would only wait for its time-out on a unit that is stuck in "deactivating".
-  if runs; then { status stop || ctl stop; } >/dev/null 2>&1 || { pid=$(vm_pid) && kill "$pid"; } || true; fi
+  if runs; then { stop_directly || ctl stop; } >/dev/null 2>&1 || { pid=$(vm_pid) && kill "$pid"; } || true; fi
   if [ -n "$ROTA_UNIT" ]; then systemctl stop --no-block -- "$ROTA_UNIT"; fi
   # A VM that waits for tables ignores requests to stop. Mnesia recovers from its log.
   deadline=$(($(elapsed) + 120))
