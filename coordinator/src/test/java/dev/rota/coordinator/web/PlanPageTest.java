@@ -30,7 +30,7 @@ class PlanPageTest {
             artifact_sha256 strategy reasons.code reasons.decided reasons.sentence reasons.cited.file reasons.cited.first_line
             reasons.cited.kind reasons.cited.last_line reasons.cited.quote
             dry_run from_defaults review_required basis.value scope.exclude scope.nodes
-            batches.metric_gates batches.observe_ms hops.batches hops.first_batch hops.rehearsable images.node
+            batches.metric_gates batches.observe_ms batches.watches hops.batches hops.first_batch hops.rehearsable images.node
             binding.forecast.cluster binding.forecast.plan_id binding.forecast.rollout oversight.already_broken.code oversight.already_broken.node
             hops.reasons.cited.kind hops.undo.cited.kind manual.cited.kind manual.cited.quote manual.only.key manual.only.value sql.cited.kind sql.cited.quote
             requirements.answers.command requirements.answers.effect requirements.answers.name requirements.answers.subject requirements.refuses_apply""".split("\\s+", -1));
