@@ -23,6 +23,7 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,9 @@ import org.slf4j.LoggerFactory;
 final class PeerAddresses implements CoordinatorAdmission.Host {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAddresses.class);
     private static final int PORTS_TRIED = 10;
+
+    /** A coordinator that does not answer must not keep a newcomer waiting. */
+    private static final long POLL_SECONDS = 5;
 
     private final CoordinatorConfig config;
     private final MemberDirectory directory;
@@ -110,6 +114,10 @@ final class PeerAddresses implements CoordinatorAdmission.Host {
         if (!joining.getHostsList().contains(newcomer.address().host())) {
             throw Requests.usage("the address " + newcomer.address() + " is not among the hosts");
         }
+        // The newcomer must know every earlier member, also one that has just joined. Then any two of them find each
+        // other after a restart, even if the earlier one has not yet recorded the newcomer.
+        members.poll().completeOnTimeout(null, POLL_SECONDS, TimeUnit.SECONDS).join();
+        update();
         try {
             CoordinatorSetup.Builder setup = sharedConfiguration();
             boolean alone = directory.all().isEmpty();

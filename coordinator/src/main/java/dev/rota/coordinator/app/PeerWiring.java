@@ -65,7 +65,7 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
                 },
                 COMPARE_SECONDS);
         coordinator.members().pollWith(configurations::poll);
-        repeat(membership, configurations::pollFeatureLevels, LOOK_SECONDS);
+        repeat(membership, configurations::pollIfUnsettled, LOOK_SECONDS);
         repeat(
                 thread,
                 new BacklogReplicator(coordinator.notifications(), coordinator.members(), coordinator.clock(), clients)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.contract.Digest;
+import dev.rota.coordinator.config.CoordinatorConfig.Member;
 import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.wire.operator.v1.AccessControlGrpc;
@@ -76,7 +77,11 @@ final class CoordinatorJoinTest {
                             .allMatch(name -> Files.exists(site.file(name).resolveSibling("data/ca/ca-key.pem"))));
             site.stop("c1");
             join(site, "c1");
+            assertThat(addressesKnownTo(site, "c1"))
+                    .extracting(Member::name)
+                    .containsExactlyInAnyOrder("c1", "c2", "c3");
             awaitVoters(site, "c1", "c2", "c3");
+            assertThat(problems(site, "COORDINATOR")).isEmpty();
 
             // The new c1 and c3 find each other after a restart, although no configuration names either.
             List.copyOf(site.running()).forEach(site::stop);
@@ -150,6 +155,10 @@ final class CoordinatorJoinTest {
                 name, site.leader(), token, token(site, name, token, 60).getCaFingerprint());
         assertThat(joined.getKey()).as(joined.getValue()).isZero();
         site.start(name, site.file(name));
+    }
+
+    private static List<Member> addressesKnownTo(Installation site, String name) {
+        return MemberDirectory.stored(site.file(name).resolveSibling("data"));
     }
 
     private static CreatedToken token(Installation site, String name, String token, int seconds) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,9 @@ public final class PeerMonitor {
     private final ClockSkewMonitor clocks;
     private final Map<String, Boolean> told = new ConcurrentHashMap<>();
 
+    /** The addresses of the coordinators that were connected at the last poll, by name. */
+    private volatile Map<String, String> polled = Map.of();
+
     /** {@code clocks} receives the times that the other coordinators report. */
     public PeerMonitor(CoordinatorMembers members, ArtifactPeers peers, ClockSkewMonitor clocks) {
         this.members = members;
@@ -35,24 +39,36 @@ public final class PeerMonitor {
     }
 
     /**
-     * Polls while the feature level can still be raised, a member is not known to support it, or the configurations differ or have reload
-     * problems.
+     * Polls if a coordinator has connected, left or moved since the last poll, while the feature level can still be
+     * raised, and while a member lags behind it, has another configuration or has a reload problem.
      */
-    public void pollFeatureLevels() {
-        if (members.featureLevel() < FeatureLevel.SUPPORTED
-                || members.all().stream()
-                        .anyMatch(m -> m.connected()
-                                && (members.supportedLevel(m.name()).orElse(0) < members.featureLevel()
-                                        || !members.clustersAgree(m.name()).orElse(true)
-                                        || !members.differingSettings(m.name()).isEmpty()
-                                        || members.reloadProblems().containsKey(m.name())))) {
+    public void pollIfUnsettled() {
+        boolean membersChanged = !connectedAddresses().equals(polled);
+        boolean levelCanRise = members.featureLevel() < FeatureLevel.SUPPORTED;
+        if (membersChanged || levelCanRise || members.all().stream().anyMatch(this::disagrees)) {
             var unused = poll();
         }
+    }
+
+    private boolean disagrees(Member member) {
+        String name = member.name();
+        return member.connected()
+                && (members.supportedLevel(name).orElse(0) < members.featureLevel()
+                        || !members.clustersAgree(name).orElse(true)
+                        || !members.differingSettings(name).isEmpty()
+                        || members.reloadProblems().containsKey(name));
+    }
+
+    private Map<String, String> connectedAddresses() {
+        return members.all().stream()
+                .filter(Member::connected)
+                .collect(Collectors.toMap(Member::name, member -> members.address(member.name())));
     }
 
     /** Polls all other coordinators. The result completes when each has answered or failed. */
     public CompletableFuture<Void> poll() {
         List<CompletableFuture<?>> answers = new ArrayList<>();
+        polled = connectedAddresses();
         tell(members.own());
         for (Member other : members.all()) {
             if (!other.connected()) {
