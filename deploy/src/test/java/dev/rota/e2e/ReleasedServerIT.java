@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server that the last release's package has set up, with a Compose service and a policy, gets this version of Rota. */
+/** A server that the last release's package has set up, with a Compose service, a policy and a waiting script, gets this version of Rota. */
 @Tag("packages")
 class ReleasedServerIT {
     private static final String HOST = "n1";
@@ -48,6 +48,15 @@ class ReleasedServerIT {
             rota releases fetch wiki 2.0.0
             rota releases review compose 2.0.0 --accept
             rota upgrade wiki --to 2.0.0 --stable 0s --yes
+            rota windows add sunday --start 2099-01-11T02:00 --duration 4h --zone UTC
+            cat > /srv/sunday.yaml <<'END'
+            name: sunday
+            in-window: sunday
+            steps:
+              - announce: The wiki restarts
+              - restart: {cluster: wiki, mode: full-stop, stable: 0s}
+            END
+            rota run /srv/sunday.yaml
             """;
     private static final String STATE =
             "docker compose exec web busybox cat /www/version; cat data/schema db/row; policies";
@@ -80,7 +89,7 @@ class ReleasedServerIT {
     }
 
     @Test
-    void aSelfUpgradeKeepsThePolicyTheReviewAndTheBackup() throws IOException, InterruptedException {
+    void aSelfUpgradeKeepsTheScriptThePolicyTheReviewAndTheBackup() throws IOException, InterruptedException {
         sh("image wiki:2.0.1 2.0.1; rota releases fetch wiki 2.0.1; rota releases review compose 2.0.1 --accept");
         String containers = sh("containers");
 
@@ -88,6 +97,7 @@ class ReleasedServerIT {
         assertUpgraded();
         assertThat(sh("containers")).isEqualTo(containers);
 
+        runTheWaitingScript();
         openTheWindow();
         assertThat(sh(STATE)).isEqualTo("2.0.1\n2\nbefore\nunless-stopped");
 
@@ -119,8 +129,21 @@ class ReleasedServerIT {
         assertThat(sh("stays; " + STATE)).isEqualTo("2.0.0\n2\nbefore\nunless-stopped");
 
         sh("image wiki:2.0.1 2.0.1; rota releases fetch wiki 2.0.1; rota releases review compose 2.0.1 --accept");
+        runTheWaitingScript();
         openTheWindow();
         assertThat(sh("stays; " + STATE)).isEqualTo("2.0.1\n2\nbefore\nunless-stopped");
+    }
+
+    private void runTheWaitingScript() throws IOException, InterruptedException {
+        assertThat(script()).isEqualTo("waiting");
+        sh("rota windows add sunday --start $(date -u +%FT%R) --duration 12h --zone UTC --replace");
+        await().atMost(Scene.LONG).until(this::script, "succeeded"::equals);
+        assertThat(Json.text(rollout(), "operation")).isEqualTo("restart");
+    }
+
+    private String script() throws IOException, InterruptedException {
+        return Json.text(
+                Json.parse(hosts.run(HOST, "rota run show sunday --output json").output()), "state");
     }
 
     /** Follows the rollout that the policy then starts. */

@@ -1,0 +1,113 @@
+package dev.rota.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.assertj.core.api.SoftAssertions;
+
+/** Runs the examples of how-to pages on the tutorial's cluster, and compares their output with what the pages show. */
+final class GuideSession {
+    private static final Pattern TRANSCRIPT = Pattern.compile("(?ms)^\\$ (rota[^\n]*)\n(.*?)(?=^\\$ |^```)");
+    private static final Pattern ANSWER = Pattern.compile("(?m)(?<=\\[y/N]|for none]) (\\w+)$");
+    private static final Pattern PLAN = Pattern.compile("(?m)^plan ([0-9a-f]{12})");
+
+    private final Path directory;
+    private final String environment;
+    private final List<Example> examples = new ArrayList<>();
+    private final Map<String, String> values = new LinkedHashMap<>();
+    private final SoftAssertions transcripts = new SoftAssertions();
+    private String plan = "";
+
+    private record Example(String command, String output) {}
+
+    /** Starts the cluster. */
+    GuideSession(Path directory) throws IOException, InterruptedException {
+        this.directory = directory;
+        String setUp = Scripts.run(directory, 0, "deploy/demo.sh --setup-only");
+        environment = TranscriptsIT.find("(?m)^  (\\. \\S+/env\\.sh)$", setUp) + "; cd " + directory + "; ";
+    }
+
+    /** Reads the examples of a page: its transcripts, then its shell blocks. */
+    void open(String page) throws IOException {
+        assertThat(examples).as("examples that were neither run nor skipped").isEmpty();
+        values.clear();
+        TRANSCRIPT
+                .matcher(Files.readString(Scene.repository().resolve("deploy/doc/how-to/" + page)))
+                .results()
+                .forEach(found -> examples.add(new Example(found.group(1), found.group(2))));
+        Runbook.commands(page).forEach(line -> examples.add(new Example(line.replaceFirst(" +#.*", ""), "")));
+    }
+
+    /** Replaces a name or path in the commands of the current page. */
+    void set(String placeholder, Object value) {
+        values.put(placeholder, value.toString());
+    }
+
+    /** Runs the first remaining example that starts with these words. script(1) gives it a terminal if it answers a question. */
+    String example(String start, int exit) throws IOException, InterruptedException {
+        Example example = take(start);
+        String command = example.command().replaceAll("\\b(PLAN|[0-9a-f]{12})\\b", plan);
+        for (Map.Entry<String, String> value : values.entrySet()) {
+            command = command.replace(value.getKey(), value.getValue());
+        }
+        Matcher answer = ANSWER.matcher(example.output());
+        if (answer.find()) {
+            command = "echo %s | script -qec '%s 2>&1 | cat' /dev/null".formatted(answer.group(1), command);
+        }
+        String output = run(exit, command);
+        List<String> shown = Pattern.compile("(?m)^\\.\\.\\.$")
+                .splitAsStream(answer.replaceAll(""))
+                .map(GuideSession::normalized)
+                .filter(part -> !part.isEmpty())
+                .toList();
+        if (!shown.isEmpty()) {
+            transcripts.assertThat(normalized(output)).as(command).containsSubsequence(shown);
+        }
+        return output;
+    }
+
+    /** Passes over an example that this cluster cannot run. */
+    void skip(String start) {
+        take(start);
+    }
+
+    /** Runs a command that is on no page. The last plan that a command prints replaces the plan ids in later examples. */
+    String run(int exit, String command) throws IOException, InterruptedException {
+        String output = Scripts.run(directory, exit, environment + command);
+        PLAN.matcher(output).results().forEach(found -> plan = found.group(1));
+        return output;
+    }
+
+    void assertFinished() {
+        assertThat(examples).isEmpty();
+        transcripts.assertAll();
+    }
+
+    void stop() throws IOException, InterruptedException {
+        run(0, Scene.repository() + "/deploy/demo.sh --stop $DEMO");
+    }
+
+    private Example take(String start) {
+        Example example = examples.stream()
+                .filter(candidate -> candidate.command().startsWith(start))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no example starts with '" + start + "': " + examples));
+        examples.remove(example);
+        return example;
+    }
+
+    private static String normalized(String text) {
+        return TranscriptsIT.normalized(text.replaceAll("\\b\\d+d\\d+h\\b", "1s"))
+                .replaceAll("shop-\\d+", "ROLLOUT")
+                .replaceAll("\\br-[0-9a-f]{10}\\b", "REHEARSAL")
+                .replaceAll("\\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)\\b", "DAY");
+    }
+}
