@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the examples of the guides that need no particular product. */
 @Tag("engine")
 class GuidesIT {
+    private static final int DENIED = 8;
     private static final String CALENDAR = """
             BEGIN:VCALENDAR
             VERSION:2.0
@@ -183,10 +184,11 @@ class GuidesIT {
 
     private void teams() throws IOException, InterruptedException {
         guide.open("teams.md");
+        guide.run(0, "for name in wiki blog; do rota nodes add $name $name --recipe sample; done");
         String join = TranscriptsIT.find("(?m)^(rota join .*)", guide.example("rota tokens create", 0));
         guide.run(0, join + " --identity web");
         guide.set("rota restart", "rota --identity web restart");
-        guide.example("rota restart", Scene.REFUSED);
+        guide.example("rota restart", DENIED);
     }
 
     private void recipe() throws IOException, InterruptedException {
