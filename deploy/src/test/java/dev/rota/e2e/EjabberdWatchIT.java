@@ -24,7 +24,7 @@ class EjabberdWatchIT {
             cluster.start(Map.of());
             operator.seed();
             cluster.addReleases();
-            JsonObject plan = cluster.rota().plan("24.12", "--stable", "25s", "--gate-retry", "8s");
+            JsonObject plan = cluster.rota().plan("24.12", "--stable", "25s");
             assertThat(plan.toString()).contains("--watch-drained");
             cluster.rota("apply", Json.text(plan, "id")).orThrow("rota apply");
             while (cluster.hosts()
@@ -44,7 +44,11 @@ class EjabberdWatchIT {
             cluster.sh("n2", "systemctl stop ejabberd");
 
             operator.assertHeld(
-                    cluster.rota("rollouts", "watch", "chat"), "verify", "NODE_UNHEALTHY", "back in service");
+                    cluster.rota("rollouts", "watch", "chat"),
+                    "verify",
+                    "NODE_UNHEALTHY",
+                    "back in service",
+                    "has exited");
             assertThat(cluster.sh("n1", "systemctl show -P ActiveState ejabberd"))
                     .isEqualTo("inactive");
             Processes.Outcome refused = cluster.rota("rollback", "chat", "--yes", "--output", "json");

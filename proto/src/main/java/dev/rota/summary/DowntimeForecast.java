@@ -65,7 +65,7 @@ public final class DowntimeForecast {
                         .anyMatch(batch ->
                                 batch.getWatches() && batch.getReversibility().equals("with-restore"));
         return loses
-                ? "; the release is then watched while it serves, and a rollback loses what is written from then on"
+                ? "; the release is then watched while it serves, and a rollback also loses what is written from then on"
                 : "";
     }
 

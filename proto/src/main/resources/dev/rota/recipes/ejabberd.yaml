@@ -385,6 +385,7 @@ phases:
       - title: the expected release runs
         wait: true
         until: [{version: "${release.version}"}]
+        alive: [{run: [sh, "${script.node}", alive]}]
         within: 10s
       - title: the HTTP API answers
         when: {api: .+}

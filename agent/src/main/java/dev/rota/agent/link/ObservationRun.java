@@ -129,7 +129,10 @@ final class ObservationRun {
         seen.mergeFrom(encode(new ProductObserver(context, pool).observe(request.getReplicas(), request.getMaster()))
                 .build());
         boolean provenStopped = seen.hasNotStopped() && seen.getNotStopped().isEmpty();
-        seen.setExited(provenStopped && StopChecks.provesExit(context));
+        seen.setExited(
+                provenStopped
+                        ? StopChecks.provesExit(context)
+                        : !productAnswers() && StopChecks.failsLiveness(context));
         // The coordinator needs to know whether a node that it has stopped was started again, perhaps by a reboot.
         if (request.getStopped() && productAnswers()) {
             StopChecks.notStopped(context).ifPresent(seen::setNotStopped);

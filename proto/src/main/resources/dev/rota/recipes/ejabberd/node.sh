@@ -162,6 +162,12 @@ case $1 in
     if in_compose; then compose stopped; fi
     [ -z "$ROTA_UNIT" ] || [ -f "$fence" ] || fail "nothing keeps $ROTA_UNIT from starting"
     ;;
+  alive)
+    # A unit that systemd is about to restart is "activating".
+    if [ -n "$ROTA_UNIT" ] && ! in_compose && ! runs; then
+      case $(unit_property ActiveState) in inactive | failed) fail "$ROTA_UNIT is not running" ;; esac
+    fi
+    ;;
   start) start_member "${2:-}" ;;
   reaches) evaluate "$ROTA_CLUSTER_ERL" Command=reaches "Member=$2" Spool= ;;
   installed)

@@ -154,6 +154,25 @@ public final class StopChecks {
         }
     }
 
+    /**
+     * Whether an {@code alive} condition of the phase {@code verify} fails. That shows an exit even if {@code stop}
+     * demands more than the end of the process, such as a unit that is kept from starting.
+     */
+    public static boolean failsLiveness(StepContext context) throws InterruptedException {
+        List<Condition> alive = actions(context, Phase.VERIFY)
+                .flatMap(action -> action.alive().stream())
+                .toList();
+        try {
+            Deadline deadline = Deadline.in(LIMIT, context.clock());
+            boolean fails =
+                    new ConditionEvaluator(context).missing(alive, deadline).isPresent();
+            // A condition that runs out of time, as on an overloaded host, proves nothing.
+            return fails && !deadline.passed() && !new HostBoot().inProgress();
+        } catch (IOException | IllegalArgumentException unknown) {
+            return false;
+        }
+    }
+
     /** The actions of these phases that apply to the node. */
     static Stream<Recipe.Action> actions(StepContext context, Phase... phases) {
         return Stream.of(phases)

@@ -90,6 +90,16 @@ class StopChecksTest {
     }
 
     @Test
+    void aFailingLivenessConditionOfVerifyShowsAnExit() throws IOException, InterruptedException {
+        String action = "{do: [{wait: true, until: [{version: \"1\"}], alive: [{file: \"${root}/up\"}]}]}\n";
+        assertThat(StopChecks.failsLiveness(context("  start: " + action))).isFalse();
+        StepContext context = context("  verify: " + action);
+        assertThat(StopChecks.failsLiveness(context)).isTrue();
+        Files.createFile(dir.resolve("up"));
+        assertThat(StopChecks.failsLiveness(context)).isFalse();
+    }
+
+    @Test
     void theLogOfAServiceIsRedactedBeforeItIsCut() throws IOException, InterruptedException {
         StepContext context = context("  start: {do: [{service: {start: [x], pid: /pid, log: \"${root}/log\"}}]}\n");
         assertThat(ProductLog.tail(context)).isEmpty();

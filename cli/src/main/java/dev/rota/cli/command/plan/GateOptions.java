@@ -17,8 +17,8 @@ public final class GateOptions {
     @Option(
             names = "--watch-drained",
             negatable = true,
-            description = "In a full stop, keep each node drained for the --stable time. The outage is longer, but a"
-                    + " rollback after a failure in that time loses no writes.")
+            description = "In a full stop, keep each node drained for the --stable time. The outage is longer, but"
+                    + " clients write nothing to a release that fails in that time.")
     @Nullable Boolean watchDrained;
 
     @Option(

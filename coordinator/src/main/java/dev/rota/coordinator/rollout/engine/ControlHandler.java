@@ -4,6 +4,7 @@ import dev.rota.contract.MigrationFacts;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.BackupWaiver;
 import dev.rota.coordinator.rollout.state.Amendment;
 import dev.rota.coordinator.rollout.state.Event;
@@ -55,7 +56,20 @@ final class ControlHandler {
             facts = facts.confirmed(id);
         }
         RolloutState on = s.with(facts).with(u.continues());
+        if (on.status() instanceof Stopping asked
+                && !asked.abort()
+                && on.unconfirmed().isEmpty()
+                && atSafePoint(on)) {
+            return new Accepted(on.with(new Paused(asked.by(), e.at())));
+        }
         return new Accepted(CalendarGate.waited(s) ? BackupFreshness.resume(on, e.at()) : on);
+    }
+
+    /** Whether the current batch begins at a safe point, and none of its steps has started. */
+    private static boolean atSafePoint(RolloutState s) {
+        return s.rollbacks().isEmpty()
+                && s.currentBatch().filter(Plan.Batch::safePoint).isPresent()
+                && s.batchNodes().allMatch(node -> s.node(node) instanceof NodeState.Ready ready && ready.step() == 0);
     }
 
     static Transition controlled(RolloutState s, Event.Controlled e) {

@@ -203,15 +203,26 @@ public final class CensusBaselines {
         if (now.isEmpty()) {
             // The node is down. Only a backup from a full stop is certain to have all that the node had.
             boolean restores = s.plan().batches().stream().anyMatch(batch -> batch.has(Phase.RESTORE));
-            return restores && undone.hop().mode() == Mode.FULL_STOP ? queries(undone, node) : Map.of();
+            return restores && undone.hop().mode() == Mode.FULL_STOP ? backedUp(undone, node) : Map.of();
         }
         return survivors(undone, node, now);
     }
 
     /** The items that the node had before the rollout and still has. Users may have deleted the others since. */
     private static Map<String, Census> survivors(RolloutState undone, String node, Map<String, Census> now) {
+        Map<String, Census> kept = new TreeMap<>();
+        backedUp(undone, node).forEach((query, had) -> {
+            Census current = now.get(query);
+            if (current != null) {
+                kept.put(query, had.with(had.stream().filter(item -> has(current, item))));
+            }
+        });
+        return kept;
+    }
+
+    /** The node's baseline without the shared items that are newer than the first turn, whose backup may be restored. */
+    private static Map<String, Census> backedUp(RolloutState undone, String node) {
         Map<String, Census> beforeOwnTurn = queries(undone, node);
-        // The restored backup may be that of the first turn, which lacks the shared items that were created after it.
         Map<String, Census> beforeFirstTurn = undone.plan().groupOf(node).nodes().stream()
                 .flatMap(member -> of(undone, member).stream())
                 .min(Comparator.comparingInt(CensusBaseline::batch))
@@ -219,15 +230,8 @@ public final class CensusBaselines {
                 .orElse(beforeOwnTurn);
         Map<String, Census> kept = new TreeMap<>();
         beforeOwnTurn.forEach((query, had) -> {
-            Census current = now.get(query);
             Census inBackup = beforeFirstTurn.getOrDefault(query, had);
-            if (current != null) {
-                kept.put(
-                        query,
-                        had.with(had.stream()
-                                .filter(item -> has(current, item))
-                                .filter(item -> !item.shared() || has(inBackup, item))));
-            }
+            kept.put(query, had.with(had.stream().filter(item -> !item.shared() || has(inBackup, item))));
         });
         return kept;
     }

@@ -228,6 +228,9 @@ public final class TransitionTable {
                         .rollout());
         all.put("Ready (a person must confirm)", unconfirmed().rollout());
         all.put(
+                "Ready (a manual step is open, pausing)",
+                unconfirmed().control(Control.PAUSE).rollout());
+        all.put(
                 "Ready (left out, a person must confirm)",
                 stuckBeforeConfirmation().control(Control.SKIP).rollout());
         all.put("Working (stage)", soft().rollout());

@@ -23,10 +23,12 @@ class EarlyControlTest {
 
     @Test
     void aPauseAtAManualStepTakesEffectAfterTheConfirmation() {
-        after(
-                "manual",
-                "up; settle; rota rollouts pause shop; rota rollouts confirm shop; settle",
-                s -> assertThat(s.rollouts()).containsExactly("shop-1 paused"));
+        after("manual", "up; settle; rota rollouts pause shop; rota rollouts confirm shop; settle", s -> {
+            assertThat(s.rollouts()).containsExactly("shop-1 paused");
+            assertThat(s.world().shop().servers()).allMatch(server -> server.running == 1);
+            s.run("rota rollouts resume shop", "settle");
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+        });
     }
 
     @Test

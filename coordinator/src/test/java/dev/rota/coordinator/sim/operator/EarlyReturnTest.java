@@ -75,6 +75,17 @@ class EarlyReturnTest {
     }
 
     @Test
+    void aRollbackDoesNotMissWhatWasAddedAfterTheBackup() {
+        after(SHRINK + " census", "up; until stop", s -> {
+            s.world().census().set("all", "account latecomer");
+            s.run("until undrain", "sleep 8", "crash n3", "settle");
+            s.world().census().set("all");
+            s.run("rota rollback shop --accept-loss");
+            assertThat(s.rollouts()).endsWith("shop-2 succeeded");
+        });
+    }
+
+    @Test
     void aFailingSmokeTestKeepsTheFirstNodeDrainedUntilItIsSkipped() {
         after(SHRINK, "up; until start; fail-smoke n3; settle", s -> {
             assertThat(hold(s)).isEqualTo("SMOKE_FAILED");

@@ -131,7 +131,13 @@ public record ControlCheck(RolloutCommands commands, RecipeAdoption adoption) {
     private static boolean hasFullStopAhead(RolloutState r) {
         // The copies come last, when the service is up again.
         boolean onlyCopiesLeft = r.plan().batches().stream().skip(r.batch()).allMatch(batch -> batch.has(Phase.COPY));
+        // The same goes for the last watch and the final gates.
+        boolean serviceIsBack = r.facts().outOfService().isEmpty()
+                && r.plan().batches().stream()
+                        .skip(r.batch())
+                        .noneMatch(batch -> batch.has(Phase.DRAIN) || batch.has(Phase.STOP));
         return !onlyCopiesLeft
+                && !serviceIsBack
                 && r.plan().hops().stream()
                         .anyMatch(
                                 hop -> hop.mode() == Mode.FULL_STOP && r.plan().endOf(hop) > r.batch());
