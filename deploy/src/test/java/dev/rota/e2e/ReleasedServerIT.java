@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A server that the last release's package has set up, with a Compose service, a policy and a waiting script, gets this version of Rota. */
+/** A server that the last release's package has set up, with a Compose service and a policy, gets this version of Rota. */
 @Tag("packages")
 class ReleasedServerIT {
     private static final String HOST = "n1";
@@ -48,6 +48,8 @@ class ReleasedServerIT {
             rota releases fetch wiki 2.0.0
             rota releases review compose 2.0.0 --accept
             rota upgrade wiki --to 2.0.0 --stable 0s --yes
+            """;
+    private static final String WAITING_SCRIPT = """
             rota windows add sunday --start 2099-01-11T02:00 --duration 4h --zone UTC
             cat > /srv/sunday.yaml <<'END'
             name: sunday
@@ -89,7 +91,7 @@ class ReleasedServerIT {
     }
 
     @Test
-    void aSelfUpgradeKeepsTheScriptThePolicyTheReviewAndTheBackup() throws IOException, InterruptedException {
+    void aSelfUpgradeKeepsThePolicyTheReviewAndTheBackup() throws IOException, InterruptedException {
         sh("image wiki:2.0.1 2.0.1; rota releases fetch wiki 2.0.1; rota releases review compose 2.0.1 --accept");
         String containers = sh("containers");
 
@@ -97,7 +99,6 @@ class ReleasedServerIT {
         assertUpgraded();
         assertThat(sh("containers")).isEqualTo(containers);
 
-        runTheWaitingScript();
         openTheWindow();
         assertThat(sh(STATE)).isEqualTo("2.0.1\n2\nbefore\nunless-stopped");
 
@@ -106,9 +107,10 @@ class ReleasedServerIT {
         assertThat(sh("stays; " + STATE)).isEqualTo("2.0.0\n2\nbefore\nunless-stopped");
     }
 
-    /** A self-upgrade waits for the end of all rollouts, so the package is installed manually. */
+    /** A self-upgrade waits for the end of all rollouts and runs, so the package is installed manually. */
     @Test
-    void aHeldRolloutIsRolledBackByTheNewVersion() throws IOException, InterruptedException {
+    void aHeldRolloutAndAWaitingScriptSurviveTheNewVersion() throws IOException, InterruptedException {
+        sh(WAITING_SCRIPT);
         sh("""
                 image wiki:3.0.0 3.0.0 'echo 3 > /data/schema; echo "error: the migration failed"; exit 1'
                 rota releases fetch wiki 3.0.0
