@@ -56,10 +56,9 @@ final class ControlHandler {
             facts = facts.confirmed(id);
         }
         RolloutState on = s.with(facts).with(u.continues());
-        if (on.status() instanceof Stopping asked
-                && !asked.abort()
-                && on.unconfirmed().isEmpty()
-                && atSafePoint(on)) {
+        // The batch was opened before its manual steps, so the scheduler would pause only after it.
+        boolean mayPause = on.unconfirmed().isEmpty() && atSafePoint(on);
+        if (mayPause && on.status() instanceof Stopping asked && !asked.abort()) {
             return new Accepted(on.with(new Paused(asked.by(), e.at())));
         }
         return new Accepted(CalendarGate.waited(s) ? BackupFreshness.resume(on, e.at()) : on);

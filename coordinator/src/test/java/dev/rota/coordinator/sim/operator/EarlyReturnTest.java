@@ -86,6 +86,18 @@ class EarlyReturnTest {
     }
 
     @Test
+    void continuingTheLastWatchAnnouncesNoOutage() {
+        after(STOP_ALL, WATCHING + "; until undrain; sleep 8; fail-smoke n1; settle", s -> {
+            assertThat(serving(s)).hasSize(3);
+            assertThat(s.session().advice().getRemediesList())
+                    .filteredOn(remedy -> remedy.getName().equals("retry"))
+                    .singleElement()
+                    .extracting(remedy -> remedy.getDowntime())
+                    .isEqualTo("none");
+        });
+    }
+
+    @Test
     void aFailingSmokeTestKeepsTheFirstNodeDrainedUntilItIsSkipped() {
         after(SHRINK, "up; until start; fail-smoke n3; settle", s -> {
             assertThat(hold(s)).isEqualTo("SMOKE_FAILED");

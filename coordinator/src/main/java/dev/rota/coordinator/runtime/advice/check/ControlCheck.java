@@ -135,7 +135,8 @@ public record ControlCheck(RolloutCommands commands, RecipeAdoption adoption) {
         boolean serviceIsBack = r.facts().outOfService().isEmpty()
                 && r.plan().batches().stream()
                         .skip(r.batch())
-                        .noneMatch(batch -> batch.has(Phase.DRAIN) || batch.has(Phase.STOP));
+                        .noneMatch(
+                                batch -> batch.has(Phase.DRAIN) || batch.has(Phase.STOP) || batch.has(Phase.INSTALL));
         return !onlyCopiesLeft
                 && !serviceIsBack
                 && r.plan().hops().stream()
