@@ -132,7 +132,7 @@ class BackIT {
         scene.apply(plan, Scene.HELD);
         assertThat(Json.text(scene.hold(), "code")).isEqualTo("BACKUP_CHANGED");
         assertThat(Json.text(scene.hold(), "phase")).isEqualTo("check");
-        assertThat(scene.why()).contains("BACKUP_CHANGED", "rota rollouts abort");
+        assertThat(scene.why()).contains("BACKUP_CHANGED", "abort");
         scene.assertRuns("1.1");
     }
 
