@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What {@code rota recover} and {@code rota rollback} show by default. */
 class ShortlistTest {
@@ -30,6 +31,15 @@ class ShortlistTest {
                                 .map(Remedy::getName)
                                 .collect(Collectors.joining(" ")))
                         .isEqualTo(names));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"migrate restore", "join restore", "join migrate restore", "shared migrate restore"})
+    void aNodeThatWasUpgradedManuallyIsNoReasonToLoseData(String traits) {
+        after(
+                traits,
+                "rota upgrade shop --to 2.0 --canary 1 --pause-after-canary; settle; install n2 2.0 --migrate; rota rollouts resume shop; settle",
+                s -> assertThat(s.session().advice().getRemedies(0).getLoses()).isEmpty());
     }
 
     @Test

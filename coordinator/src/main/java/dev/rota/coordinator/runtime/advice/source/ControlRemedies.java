@@ -9,6 +9,7 @@ import dev.rota.coordinator.rollout.engine.WindowCloseRules;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.runtime.advice.model.Direction;
 import dev.rota.coordinator.runtime.advice.model.Drawback;
 import dev.rota.coordinator.runtime.advice.model.Remedy;
@@ -94,7 +95,7 @@ public final class ControlRemedies {
         return answer.action();
     }
 
-    /** The plain abort of a waiting rollout. It is a good way out only if it leaves nothing wrong, and the rollout cannot continue. */
+    /** The plain abort of a waiting rollout. It is a good way out only if the rollout cannot continue, and it leaves nothing wrong or the plan is outdated. */
     public static Optional<Remedy> abort(Situation s, List<Remedy> others) {
         if (s.active().isEmpty()
                 || !s.standsStill()
@@ -104,11 +105,14 @@ public final class ControlRemedies {
         RemedyStep step = Steps.control(ControlCommand.ABORT, s.active().get().id());
         boolean leavesProblems = !s.findings().isEmpty() || s.mixedReleases();
         boolean couldContinue = others.stream().anyMatch(other -> other.continuesRollout() && !other.lastResort());
+        // Rota asks what a change outside the rollout has done to the data only once the rollout has ended.
+        boolean leadsToQuestions = OutsideChanges.outdatedPlan(s.active().get());
+        boolean lastResort = couldContinue || (leavesProblems && !leadsToQuestions);
         return s.why().orElseThrow().answers().stream()
                 .filter(answer -> answer.name().equals(ControlCommand.ABORT.label()))
                 .findFirst()
                 .map(answer -> Remedy.draft(RemedyType.ABORT, Direction.REPAIR, answer.effect(), step)
                         .withPartial(leavesProblems))
-                .map(abort -> leavesProblems || couldContinue ? abort.despite(Drawback.LEAVES_TROUBLE) : abort);
+                .map(abort -> lastResort ? abort.despite(Drawback.LEAVES_TROUBLE) : abort);
     }
 }
