@@ -19,6 +19,8 @@ import dev.rota.coordinator.script.RunMachine;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -84,7 +86,28 @@ public final class ScriptControl {
             List<Problem> problems,
             List<Problem> warnings,
             SortedMap<Integer, Plan> plans,
-            SortedMap<Integer, String> remarks) {}
+            SortedMap<Integer, String> remarks) {
+
+        /** For a script that starts nothing now: a busy cluster only leaves its step unchecked. */
+        public Checkup toleratingBusyClusters() {
+            List<Problem> remaining = new ArrayList<>();
+            List<Problem> allWarnings = new ArrayList<>(warnings);
+            for (Problem problem : problems) {
+                if (RefusalCode.CLUSTER_BUSY.matches(problem.code())) {
+                    allWarnings.add(new Problem(
+                            problem.step(),
+                            "",
+                            RefusalCode.NOT_CHECKED.name(),
+                            "its plan cannot be checked while the cluster is busy",
+                            false));
+                } else {
+                    remaining.add(problem);
+                }
+            }
+            allWarnings.sort(Comparator.comparing(Problem::step));
+            return new Checkup(remaining, allWarnings, plans, remarks);
+        }
+    }
 
     /** Validates steps, given by number. With {@code fetches}, the releases that {@code to: latest} means are added to the catalogue. */
     public CompletableFuture<Checkup> check(SortedMap<Integer, Script.Step> steps, boolean fetches, String by) {

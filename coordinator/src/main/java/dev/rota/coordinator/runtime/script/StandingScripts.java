@@ -100,7 +100,10 @@ public final class StandingScripts {
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.NOT_FOUND,
                         RefusalCode.NO_RUN,
-                        "there is no standing script '" + name + "'; see 'rota run list'"));
+                        "there is no standing script '" + name + "'; see 'rota run list'"
+                                + (state.get().runs().unfinished(name).isPresent()
+                                        ? ". To pause or resume the rollout of a run, use 'rota rollouts'"
+                                        : "")));
     }
 
     private StandingScript store(String requestId, StandingScript script) throws Refusal {
@@ -120,6 +123,17 @@ public final class StandingScripts {
                 .findFirst();
     }
 
+    private Optional<String> lackOfOpenings(StandingScript standing) {
+        if (due(standing).isPresent()) {
+            return Optional.empty();
+        }
+        String window = standing.script().window();
+        String cause = state.get().calendar().windows().containsKey(window)
+                ? " has no further opening; give it one with 'rota windows add --replace'"
+                : " no longer exists; add it with 'rota windows add'";
+        return Optional.of("window " + window + cause + ", or remove the script");
+    }
+
     /** Why the script needs an operator before it can run again. */
     public Optional<String> obstacle(StandingScript standing) {
         return new ApprovalPolicy(state, config)
@@ -130,10 +144,7 @@ public final class StandingScripts {
                         .findFirst()
                         .map(cluster -> "cluster " + cluster
                                 + " requires approval, so a script cannot change it; replace or remove the script"))
-                .or(() -> Optional.of(
-                                "window " + standing.script().window()
-                                        + " no longer exists or will not open again; add it with 'rota windows add', or remove the script")
-                        .filter(gone -> due(standing).isEmpty()))
+                .or(() -> lackOfOpenings(standing))
                 .or(() -> state.get()
                         .runs()
                         .blocking(standing.name())

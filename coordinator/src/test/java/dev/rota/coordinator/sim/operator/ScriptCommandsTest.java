@@ -273,6 +273,25 @@ class ScriptCommandsTest {
     }
 
     @Test
+    void aStandingScriptIsReplacedWhileItsRolloutIsHeld() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota windows add night --short", "fail-command compact", "rota run silence compact --repeat");
+            awaitRun(s, run -> s.rollouts().contains("shop-1 held"));
+
+            s.output("rota run compact --repeat");
+
+            assertThat(Objects.requireNonNull(
+                                    s.world().committed().runs().standing().get("nightly"))
+                            .script()
+                            .steps())
+                    .hasSize(1);
+            assertThat(run(s).script().steps()).hasSize(2);
+            s.run("rota run remove nightly", "rota rollouts retry shop");
+            awaitRun(s, Run::ended);
+        });
+    }
+
+    @Test
     void whatWouldStopAScriptIsKnownBeforeItsWindow() {
         Scripted.run(PLAIN, s -> {
             s.run("rota windows add night --short", "config always-review");
