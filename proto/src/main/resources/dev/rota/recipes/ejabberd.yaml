@@ -179,9 +179,10 @@ test_account:
   create: {run: [sh, "${script.account}", "${script.account-erl}", create]}
   remove: {run: [sh, "${script.account}", "${script.account-erl}", remove]}
 # The message, and the exception in the lines after it. A process id of another node marks that node's error, and Mnesia repeats a cyclic transaction.
+# A supervisor of 24.12 complains whenever another node starts or stops.
 error_log:
   file: "${log}"
-  each: '^\d{4}-\S+ \S+ \[(?:error|critical|alert|emergency)\] (?!<[1-9])(?!(?:.*\n){0,2}.*\{cyclic,)\S+ (?<error>.*)(?:(?:\n(?!\d{4}-).*){0,8}?exception (?:error|exit|throw): (?<exception>.*))?'
+  each: '^\d{4}-\S+ \S+ \[(?:error|critical|alert|emergency)\] (?!<[1-9])(?!(?:.*\n){0,2}.*\{cyclic,)(?!.*unexpected message: \{mnesia_system_event,)\S+ (?<error>.*)(?:(?:\n(?!\d{4}-).*){0,8}?exception (?:error|exit|throw): (?<exception>.*))?'
 hot_fixes:
   run: [sh, "${script.modules}", fixes, "${reloads}/none", "", ""]
   each: '^(?<name>\S+) (?<digest>\w*) (?<place>file|memory)$'

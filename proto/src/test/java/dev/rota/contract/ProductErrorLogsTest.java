@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What the recipes of Mattermost and Seafile quote from logs in their vendors' formats. */
+/** What the recipes of ejabberd, Mattermost and Seafile quote from logs in their vendors' formats. */
 class ProductErrorLogsTest {
     @Test
     void mattermostsErrorsAreQuotedWithoutUserContent() {
@@ -78,6 +78,15 @@ class ProductErrorLogsTest {
                   File "request.py", line 1, in read
                 django.http.request.UnreadablePostError: [Errno 104]
                 """)).isEmpty();
+    }
+
+    @Test
+    void aPeerThatJoinsIsNoErrorOfEjabberd() {
+        assertThat(quoted("ejabberd", """
+                2027-01-05 21:39:44.289031+00:00 [error] <0.431.0>@supervisor:handle_info/2:621 Supervisor received unexpected message: {mnesia_system_event,
+                                                         {mnesia_up,ejabberd@n1}}
+                2027-01-05 21:39:45.120114+00:00 [error] <0.502.0>@ejabberd_sql:log_query/3:88 SQL query failed
+                """)).containsExactly("SQL query failed");
     }
 
     @Test

@@ -19,8 +19,11 @@ HostStays = fun(Host) -> not Known orelse Named(Host) end,
 ModuleStays = fun(Host, Module) ->
     HostStays(Host) andalso (not Known orelse lists:keymember(Text(Module), 1, Plain(Option(Host, modules))))
 end,
+%% ejabberd accepts the old names of two methods.
+CurrentName = fun(<<"internal">>) -> <<"mnesia">>; (<<"odbc">>) -> <<"sql">>; (Name) -> Name end,
 MethodStays = fun(Host, Method) ->
-    HostStays(Host) andalso (not Known orelse Option(Host, auth_method) =:= [] orelse lists:member(Text(Method), Plain(Option(Host, auth_method))))
+    Listed = lists:map(CurrentName, Plain(Option(Host, auth_method))),
+    HostStays(Host) andalso (not Known orelse Listed =:= [] orelse lists:member(Text(Method), Listed))
 end,
 ListenerStays = fun(Port) ->
     not Known orelse lists:all(fun(Listener) -> lists:member(Listener, Listen(Written)) end,

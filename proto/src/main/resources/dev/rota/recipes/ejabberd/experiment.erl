@@ -89,8 +89,16 @@ Request = fun(Socket, Type, To, Query) ->
     Send(Socket, ["<iq id='", Id, "' type='", Type, "'", [[" to='", To, "'"] || To =/= ""], ">", Query, "</iq>"]),
     Await(Socket, "the answer", [["^<iq[^>]* id='", Id, "'"]])
 end,
-Iq = fun(Socket, Type, To, Query, Patterns) ->
+%% In older releases, mod_pubsub gives this error when its transaction meets another node's lock. A real fault gives it every time.
+Repeated = fun Again(Socket, Type, To, Query, Attempts) ->
     Answer = Request(Socket, Type, To, Query),
+    case Attempts > 1 andalso Matches(Answer, ["<error[^>]*><internal-server-error"]) of
+        true -> timer:sleep(200), Again(Socket, Type, To, Query, Attempts - 1);
+        false -> Answer
+    end
+end,
+Iq = fun(Socket, Type, To, Query, Patterns) ->
+    Answer = Repeated(Socket, Type, To, Query, 3),
     case re:run(Answer, "^<iq[^>]* type='error'.*<error[^>]*><([a-z-]+)", [dotall, {capture, [1], list}]) of
         {match, [Condition]} -> Fail("the answer is the error ~s", [Condition]);
         nomatch -> Matches(Answer, Patterns) orelse Fail("the answer is not what was stored", [])
