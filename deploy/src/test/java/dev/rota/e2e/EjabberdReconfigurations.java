@@ -53,7 +53,7 @@ public final class EjabberdReconfigurations {
         anEditThatPreventsTheStartIsUndone();
         scene.assertNobodyNoticed();
         recoverStartsANodeWithItsLastGoodFiles();
-        aRemovedModuleMustBeAccepted();
+        aModuleThatTheEditRemovesIsNoLoss();
         aManualReloadDoesNotHideAnOptionThatNeedsARestart();
         scene.assertRuns("23.01");
     }
@@ -123,8 +123,8 @@ public final class EjabberdReconfigurations {
     private void anEditThatPreventsTheStartIsUndone() throws IOException, InterruptedException {
         String good = hosts.sh("n1", "cat $1", INCLUDED);
         for (String node : List.of("n1", "n2")) {
-            // epmd has this port.
-            append(node, INCLUDED, "listen: [{port: 4369, module: ejabberd_http}]");
+            // epmd has this port. The validation tries the ports of listeners, but not those of modules.
+            append(node, INCLUDED, "modules: {mod_proxy65: {port: 4369}}");
         }
 
         scene.apply(scene.planned("reconfigure", "chat", "--restart"), Scene.ENDED_BADLY);
@@ -148,14 +148,12 @@ public final class EjabberdReconfigurations {
         assertThat(hosts.sh("n3", "cat $1", MAIN)).doesNotContain("no_such_option");
     }
 
-    private void aRemovedModuleMustBeAccepted() throws IOException, InterruptedException {
+    private void aModuleThatTheEditRemovesIsNoLoss() throws IOException, InterruptedException {
         hosts.sh("n2", "sed -i '/^  mod_mam:/d' $1", MAIN);
 
-        scene.apply(scene.planned("reconfigure", "chat", "--gate-retry", "5s"), Scene.HELD);
+        scene.apply(scene.planned("reconfigure", "chat"), Scene.DONE);
 
-        assertThat(Json.text(scene.hold(), "code")).isEqualTo("CENSUS_DIFFERS");
-        scene.rota("rollouts", "skip", "chat").orThrow("skip");
-        scene.expect(Scene.DONE, scene.rota("rollouts", "watch", "chat"));
+        assertThat(byNode(scene.rollout(), "state")).containsExactly("n2 active");
         assertRefused("NOTHING_CHANGED");
     }
 

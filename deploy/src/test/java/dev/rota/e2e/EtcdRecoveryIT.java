@@ -94,7 +94,8 @@ class EtcdRecoveryIT {
 
             removeGatewayOption(etcd);
             rota(stage, Scene.DONE, "rollouts", "retry", CLUSTER);
-            assertThat(rota(stage, Scene.HELD, "rollouts", "watch", CLUSTER)).contains("continue without n4");
+            assertThat(rota(stage, Scene.HELD, "rollouts", "watch", CLUSTER)).contains("NODE_UNHEALTHY");
+            assertThat(rota(stage, Scene.DONE, "why", CLUSTER, "--all")).contains("continue without n4");
             rota(stage, Scene.DONE, "rollouts", "skip", CLUSTER);
             rota(stage, Scene.HELD, "rollouts", "watch", CLUSTER);
 

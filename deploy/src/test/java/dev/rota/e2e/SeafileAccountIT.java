@@ -24,8 +24,7 @@ class SeafileAccountIT {
             throws IOException, InterruptedException, NoSuchAlgorithmException {
         try (var scene = new StandinScene<>(directory, "seafile", 3, SeafileProduct::new)) {
             Path fault = Files.createFile(scene.product().top("n1").resolve("conf/fault-login"));
-            assertThat(accounts(scene).output())
-                    .contains("n1: failed: ", "status 400", "n3: failed: ", "no web interface");
+            assertThat(accounts(scene).output()).contains("n1: failed: ", "status 400", "n3: it needs none");
             Files.delete(fault);
             String created = accounts(scene).output();
             assertThat(created).contains("n1: logged in as rota-test-n1-", "n2: logged in as rota-test-n2-");

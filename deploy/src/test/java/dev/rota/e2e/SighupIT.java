@@ -87,13 +87,23 @@ class SighupIT {
             String file = (name.equals("demo") ? "coordinator" : name) + ".yaml";
             ProcessHandle process = ProcessHandle.current()
                     .children()
-                    .filter(child -> List.of(child.info().arguments().orElse(new String[0]))
+                    .filter(child -> arguments(child)
                             .contains(directory.resolve("rota").resolve(file).toString()))
                     .findFirst()
                     .orElseThrow();
             String signal = ignoresHangups(process) ? "USR1" : "HUP";
             Process kill = new ProcessBuilder("sh", "-c", "kill -s " + signal + " " + process.pid()).start();
             assertThat(kill.waitFor()).isZero();
+        }
+    }
+
+    /** {@link ProcessHandle#info} reads only 4096 bytes, and the coordinator's command line is longer. */
+    private static List<String> arguments(ProcessHandle process) {
+        try {
+            return List.of(Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"))
+                    .split("\0", -1));
+        } catch (IOException ended) {
+            return List.of();
         }
     }
 
