@@ -2,6 +2,7 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.demo.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,9 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 
-/** Runs the examples of how-to pages on the tutorial's cluster, and compares their output with what the pages show. */
+/** Runs the examples of how-to pages on a sample cluster, and compares their output with what the pages show. */
 final class GuideSession {
-    private static final Pattern TRANSCRIPT = Pattern.compile("(?ms)^\\$ (rota[^\n]*)\n(.*?)(?=^\\$ |^```)");
+    private static final Pattern TRANSCRIPT = Pattern.compile("(?ms)^\\$ ((?:rota|curl)[^\n]*)\n(.*?)(?=^\\$ |^```)");
     private static final Pattern ANSWER = Pattern.compile("(?m)(?<=\\[y/N]|for none]) (\\w+)$");
     private static final Pattern PLAN = Pattern.compile("(?m)^plan ([0-9a-f]{12})");
 
@@ -28,11 +29,22 @@ final class GuideSession {
 
     private record Example(String command, String output) {}
 
-    /** Starts the cluster. */
-    GuideSession(Path directory) throws IOException, InterruptedException {
+    private GuideSession(Path directory, String environment) {
         this.directory = directory;
+        this.environment = environment + "; cd " + directory + "; ";
+    }
+
+    /** Starts the tutorial's cluster, whose directory is {@code $DEMO} in the commands. */
+    static GuideSession onTutorialCluster(Path directory) throws IOException, InterruptedException {
         String setUp = Scripts.run(directory, 0, "deploy/demo.sh --setup-only");
-        environment = TranscriptsIT.find("(?m)^  (\\. \\S+/env\\.sh)$", setUp) + "; cd " + directory + "; ";
+        return new GuideSession(directory, TranscriptsIT.find("(?m)^  (\\. \\S+/env\\.sh)$", setUp));
+    }
+
+    static GuideSession on(Installation rota, Path directory) {
+        StringBuilder exports = new StringBuilder("export PATH='%s':\"$PATH\""
+                .formatted(Path.of(rota.program("rota")).resolveSibling("")));
+        rota.environment().forEach((name, value) -> exports.append(" %s='%s'".formatted(name, value)));
+        return new GuideSession(directory, exports.toString());
     }
 
     /** Reads the examples of a page: its transcripts, then its shell blocks. */
@@ -46,7 +58,7 @@ final class GuideSession {
         Runbook.commands(page).forEach(line -> examples.add(new Example(line.replaceFirst(" +#.*", ""), "")));
     }
 
-    /** Replaces a name or path in the commands of the current page. */
+    /** Replaces a name or path in the examples of the current page. */
     void set(String placeholder, Object value) {
         values.put(placeholder, value.toString());
     }
@@ -54,11 +66,8 @@ final class GuideSession {
     /** Runs the first remaining example that starts with these words. script(1) gives it a terminal if it answers a question. */
     String example(String start, int exit) throws IOException, InterruptedException {
         Example example = take(start);
-        String command = example.command().replaceAll("\\b(PLAN|[0-9a-f]{12})\\b", plan);
-        for (Map.Entry<String, String> value : values.entrySet()) {
-            command = command.replace(value.getKey(), value.getValue());
-        }
-        Matcher answer = ANSWER.matcher(example.output());
+        String command = withValues(example.command().replaceAll("\\b(PLAN|[0-9a-f]{12})\\b", plan));
+        Matcher answer = ANSWER.matcher(withValues(example.output()));
         if (answer.find()) {
             command = "echo %s | script -qec '%s 2>&1 | cat' /dev/null".formatted(answer.group(1), command);
         }
@@ -91,8 +100,16 @@ final class GuideSession {
         transcripts.assertAll();
     }
 
-    void stop() throws IOException, InterruptedException {
+    void stopTutorialCluster() throws IOException, InterruptedException {
         run(0, Scene.repository() + "/deploy/demo.sh --stop $DEMO");
+    }
+
+    private String withValues(String example) {
+        String text = example;
+        for (Map.Entry<String, String> value : values.entrySet()) {
+            text = text.replace(value.getKey(), value.getValue());
+        }
+        return text;
     }
 
     private Example take(String start) {
@@ -107,6 +124,7 @@ final class GuideSession {
     private static String normalized(String text) {
         return TranscriptsIT.normalized(text.replaceAll("\\b\\d+d\\d+h\\b", "1s"))
                 .replaceAll("shop-\\d+", "ROLLOUT")
+                .replaceAll("(?<=outside its limits: )[\\d.]+", "VALUE")
                 .replaceAll("\\br-[0-9a-f]{10}\\b", "REHEARSAL")
                 .replaceAll("\\b(Mon|Tue|Wed|Thu|Fri|Sat|Sun)\\b", "DAY");
     }

@@ -37,12 +37,12 @@ class GuidesIT {
 
     GuidesIT(@TempDir Path directory) throws IOException, InterruptedException {
         this.directory = directory;
-        guide = new GuideSession(directory);
+        guide = GuideSession.onTutorialCluster(directory);
     }
 
     @AfterEach
     void stop() throws IOException, InterruptedException {
-        guide.stop();
+        guide.stopTutorialCluster();
     }
 
     @Test
@@ -197,6 +197,8 @@ class GuidesIT {
         guide.example("rota recipes lint", 0);
         Files.copy(Scene.repository().resolve("deploy/doc/examples/rabbitmq.yaml"), directory.resolve("rabbitmq.yaml"));
         assertThat(guide.example("rota-agent try", 0)).contains("rabbitmq-upgrade");
+        // This one asks RabbitMQ, not Rota.
+        guide.skip("curl");
     }
 
     private void install() throws IOException, InterruptedException {

@@ -16,7 +16,8 @@ import dev.rota.demo.Unavailable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.awaitility.Awaitility;
@@ -65,11 +66,14 @@ class PatchIT {
         return stage.rota();
     }
 
+    /** The guide's command that starts with these words, for this cluster. */
+    private static String guide(String start) throws IOException {
+        return Runbook.command("patching.md", start).replaceFirst("patch \\w+", "patch shop");
+    }
+
     /** Carries a patch out to its end, while the hosts reboot as they are told to. */
-    private int patch(String... options) throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(List.of("patch", "shop", "--apply", "--stable", "0s"));
-        words.addAll(List.of(options));
-        Following command = Following.start(rota(), words.toArray(String[]::new));
+    private int patch(String line) throws IOException, InterruptedException {
+        Following command = Following.start(rota(), (line.replaceFirst("rota ", "") + " --stable 0s").split(" "));
         Awaitility.await("the patch ends").atMost(Scene.LONG.multipliedBy(2)).until(() -> {
             hosts.reboot();
             return command.ended();
@@ -95,13 +99,28 @@ class PatchIT {
                         .map(p -> Json.text(p, "name") + " " + Json.text(p, "before") + " " + Json.text(p, "after")))
                 .containsExactly("demo-kernel 1.0 1.1", "demo-libc 1.0 1.1", "demo-tls 1.0 1.0.1");
         assertVersions("demo-tls", "1.0");
+
+        GuideSession guide = GuideSession.on(rota(), stage.directory());
+        guide.open("patching.md");
+        guide.set("patch db", "patch shop");
+        guide.set(
+                "libssl3  3.0.11-1~deb12u2  3.0.15-1~deb12u1  n1, n2",
+                String.join(
+                        "\n  ",
+                        "demo-kernel 1.0 1.1 n1, n2, n3",
+                        "demo-libc 1.0 1.1 n1, n2, n3",
+                        "demo-tls 1.0 1.0.1 n1, n2, n3"));
+        guide.example("rota patch db --reboot", 0);
+        // The following tests run these.
+        List.of("db --security-only", "db --in-window", "cloud").forEach(start -> guide.skip("rota patch " + start));
+        guide.assertFinished();
     }
 
     @Test
     @Order(2)
     void onlyWhatClosesHolesIsInstalledWhereThatIsAskedFor() throws IOException, InterruptedException {
         product().startLoad();
-        assertThat(patch("--security-only")).isZero();
+        assertThat(patch(guide("rota patch db --security-only"))).isZero();
         assertVersions("demo-tls", "1.0.1");
         assertVersions("demo-libc", "1.0");
         assertThat(product().nodes()).allMatch(node -> hosts.reboots(node) == 0);
@@ -110,7 +129,10 @@ class PatchIT {
     @Test
     @Order(3)
     void everyHostIsRebootedInItsTurnAndNobodyNotices() throws IOException, InterruptedException {
-        assertThat(patch()).isZero();
+        String yesterday = LocalDate.now(ZoneOffset.UTC).minusDays(1) + "T00:00";
+        rota().rota("windows", "add", "now", "--zone", "UTC", "--start", yesterday, "--duration", "72h")
+                .orThrow("rota windows add");
+        assertThat(patch(guide("rota patch db --in-window"))).isZero();
         assertVersions("demo-kernel", "1.1");
         assertVersions("demo-libc", "1.1");
         assertVersions("demo-held", "1.0");
@@ -125,6 +147,8 @@ class PatchIT {
     @Test
     @Order(4)
     void nothingToDoIsNoFailure() throws IOException, InterruptedException {
+        // Nobody reboots the hosts here, so a patch that an earlier test left undone would never end.
+        assertVersions("demo-kernel", "1.1");
         Outcome again = rota().rota("patch", "shop", "--apply");
         assertThat(again.exit()).as(again.output()).isZero();
         assertThat(again.output()).contains("no node of shop has an update to install", "demo-held of n1 is held");
@@ -139,7 +163,7 @@ class PatchIT {
         String libc = "Package: demo-libc\nStatus: install ok ";
         Files.writeString(status, Files.readString(status).replace(libc + "installed", libc + "half-configured"));
         assertThat(status).content().contains("half-configured");
-        assertThat(patch()).isZero();
+        assertThat(patch(guide("rota patch cloud"))).isZero();
         assertThat(status).content().contains(libc + "installed");
     }
 }

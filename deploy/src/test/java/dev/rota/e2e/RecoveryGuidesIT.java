@@ -15,12 +15,12 @@ class RecoveryGuidesIT {
     private final GuideSession guide;
 
     RecoveryGuidesIT(@TempDir Path directory) throws IOException, InterruptedException {
-        guide = new GuideSession(directory);
+        guide = GuideSession.onTutorialCluster(directory);
     }
 
     @AfterEach
     void stop() throws IOException, InterruptedException {
-        guide.stop();
+        guide.stopTutorialCluster();
     }
 
     @Test

@@ -38,6 +38,15 @@ final class Runbook {
                 .toList();
     }
 
+    /** The first line of a page's shell blocks that starts with these words, without its comment. */
+    static String command(String page, String start) throws IOException {
+        return commands(page).stream()
+                .filter(line -> line.startsWith(start))
+                .map(line -> line.replaceFirst(" +#.*", ""))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(page + " has no command that starts with '" + start + "'"));
+    }
+
     /** Replaces a placeholder or path of the page from now on. */
     void set(String placeholder, Object value) {
         values.put(placeholder, value.toString());

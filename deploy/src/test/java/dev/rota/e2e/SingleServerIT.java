@@ -22,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("packages")
 class SingleServerIT {
     private static final String HOST = "n1";
+    private static final String GUIDE = "single-server.md";
+    private static final String COMPOSE_GUIDE = "compose.md";
     private static final String PRELUDE = ". /shared/fixture.sh; . /shared/local.sh\n";
 
     /** {@link SelfUpgradeIT} uses the same package. */
@@ -43,9 +45,11 @@ class SingleServerIT {
     void threeCommandsLeadToTheFirstUpgradeAndOneAgentServesAllProjects() throws IOException, InterruptedException {
         boot();
 
-        sh("apt-get install -y \"$1\"", RotaPackages.share(hosts, RotaPackages.deb()));
+        RotaPackages.share(hosts, RotaPackages.deb());
+        sh("cd /shared; " + Runbook.command(GUIDE, "apt-get"));
         String found = initOnATerminal("skip 1 2 3");
-        sh("rota upgrade wiki --to 2.0 --image http://n1:5000/wiki:2.0 --stable 0s --yes");
+        allowTheTestRegistry();
+        sh(Runbook.command(GUIDE, "rota upgrade") + " --stable 0s --yes");
 
         assertThat(sh("cat /srv/wiki/data/schema")).isEqualTo("2");
         assertThat(found).containsPattern("Not joined: replicated/web");
@@ -54,6 +58,7 @@ class SingleServerIT {
                 .isEqualTo("skip: /downloads skip: /downloads /library");
         assertThat(sh("ss -Hltnp | awk '/\"java\"/ { print $4 }'")).matches("(\\[::ffff:)?127.0.0.1]?:7443");
 
+        aServiceMovesToAnotherRepository();
         aSecondRunAddsOnlyWhatIsNew();
         aFileThatIsInvalidOrRemovedConcernsOnlyItsNode();
         oneTurnUpgradesRota();
@@ -86,13 +91,28 @@ class SingleServerIT {
                 """);
     }
 
+    private void allowTheTestRegistry() throws IOException, InterruptedException {
+        sh("""
+                mkdir -p /srv/rota/compose.wiki/notes
+                echo 'releases: {mirror: /srv/rota, insecure_registries: ["n1:5000"]}' >> /etc/rota/coordinator.yaml
+                systemctl reload rota-coordinator
+                """);
+        await().atMost(Scene.LONG)
+                .until(() -> sh("journalctl -u rota-coordinator").contains("reloaded"));
+    }
+
+    private void aServiceMovesToAnotherRepository() throws IOException, InterruptedException {
+        sh("image example/wiki:2.6 2.6");
+        sh(Runbook.command(COMPOSE_GUIDE, "rota upgrade").replace("ghcr.io", "http://n1:5000") + " --stable 0s --yes");
+        assertThat(sh("cat /srv/wiki/compose.yaml")).contains("n1:5000/example/wiki:2.6");
+    }
+
     private void aSecondRunAddsOnlyWhatIsNew() throws IOException, InterruptedException {
         String before = sh("agents; sha256sum /etc/rota/*.yaml /etc/rota/agents/{fetcher,tv,wiki}{.yaml,-tls/*}");
-        sh("""
-                project blog
-                $(rota tokens create 2>/dev/null) --no-start --recipe compose.blog --parameter compose=blog/web
-                project notes
-                """);
+        sh("project blog; project notes");
+        sh(Runbook.command(COMPOSE_GUIDE, "rota-agent join")
+                .replace("rota-agent join ...", "$(rota tokens create 2>/dev/null) --no-start")
+                .replace("wiki", "blog"));
 
         assertThat(initOnATerminal("")).doesNotContain("/downloads");
 
@@ -110,10 +130,11 @@ class SingleServerIT {
     private void aFileThatIsInvalidOrRemovedConcernsOnlyItsNode() throws IOException, InterruptedException {
         sh("echo 'typo: 1' >> /etc/rota/agents/notes.yaml; systemctl restart rota-agents");
         assertServing("fetcher", "tv", "wiki");
-        sh("rm /etc/rota/agents/tv.yaml");
+        sh(Runbook.command(GUIDE, "rm").replace("wiki", "tv"));
         assertThat(hosts.run(HOST, "systemctl reload rota-agents").exit()).isNotZero();
         assertServing("fetcher", "wiki");
-        sh("rota nodes remove tv; sed -i /^typo/d /etc/rota/agents/notes.yaml; systemctl reload rota-agents");
+        sh(Runbook.command(GUIDE, "rota nodes remove").replace("wiki", "tv"));
+        sh("sed -i /^typo/d /etc/rota/agents/notes.yaml; " + Runbook.command(GUIDE, "systemctl"));
         assertServing("fetcher", "notes", "wiki");
     }
 
@@ -128,7 +149,7 @@ class SingleServerIT {
     }
 
     private String initOnATerminal(String answer) throws IOException, InterruptedException {
-        return sh("echo \"$1\" | script -qec 'rota-coordinator init --local' /dev/null", answer);
+        return sh("echo \"$1\" | script -qec \"$2\" /dev/null", answer, Runbook.command(GUIDE, "rota-coordinator"));
     }
 
     private void assertServing(String... nodes) {

@@ -20,7 +20,6 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +27,7 @@ import java.util.stream.Stream;
  * nodes' commands record whether the alerts are silenced, and a test can block them or make them fail.
  */
 final class WeeklyWindow implements AutoCloseable {
+    private static final String PAGE = "scripts.md";
     private static final Duration WITHIN = Duration.ofMinutes(15);
     private static final String NODE_COMMAND = """
         cd "$(dirname "$0")"
@@ -60,19 +60,22 @@ final class WeeklyWindow implements AutoCloseable {
         Product product = scene.product();
         product.prepare();
         scene.rota().prepare();
-        String ofCoordinators = example("# coordinator.yaml")
-                .replace("amtool", alertmanager.amtool().toString())
+        YamlExample ofCoordinators = YamlExample.of(PAGE, "# coordinator.yaml")
+                .replace("amtool", alertmanager.amtool())
                 .replace("logger -t rota", "echo");
         Path script = Files.writeString(directory.resolve("command.sh"), NODE_COMMAND);
-        String ofAgents =
+        YamlExample ofAgents = new YamlExample(
                 "commands: {vacuum: {run: [sh, %1$s, vacuum]}, compact: {run: [sh, %1$s, compact], timeout: 2m}}"
-                        .formatted(script);
+                        .formatted(script));
+        YamlExample noDelays = new YamlExample(
+                "clusters: {%s: {defaults: {stable: 0s, gate-every: 200ms}}}".formatted(scene.cluster()));
         List<String> coordinators = scene.rota().coordinators().names();
         for (String name : coordinators.size() == 1 ? List.of("coordinator") : coordinators) {
-            configure(name, ofCoordinators);
+            ofCoordinators.addTo(configuration(name));
+            noDelays.addTo(configuration(name));
         }
         for (String node : product.nodes()) {
-            configure(node, ofAgents);
+            ofAgents.addTo(configuration(node));
         }
         product.startCluster();
         scene.rota().start();
@@ -84,33 +87,17 @@ final class WeeklyWindow implements AutoCloseable {
         scene.rota().importNotes();
     }
 
-    private void configure(String program, String more) throws IOException {
-        Path file = scene.rota().data().resolveSibling(program + ".yaml");
-        JsonObject settings = Json.parse(Files.readString(file));
-        if (settings.has("clusters")) {
-            settings.getAsJsonObject("clusters")
-                    .getAsJsonObject(scene.cluster())
-                    .add("defaults", Json.parse("{'stable': '0s', 'gate-every': '200ms'}"));
-        }
-        Files.writeString(
-                file,
-                settings.entrySet().stream()
-                                .map(e -> e.getKey() + ": " + e.getValue() + "\n")
-                                .collect(Collectors.joining())
-                        + more);
-    }
-
-    private static String example(String kind) throws IOException {
-        String page = Files.readString(Scene.repository().resolve("deploy/doc/how-to/scripts.md"));
-        int begin = page.indexOf(kind + "\n");
-        return page.substring(begin, page.indexOf("```", begin));
+    private Path configuration(String program) {
+        return scene.rota().data().resolveSibling(program + ".yaml");
     }
 
     /** Runs {@code rota run} with the guide's script, which must be accepted. */
     String submit(String... options) throws IOException, InterruptedException {
         Path file = Files.writeString(
                 directory.resolve("sunday.yaml"),
-                example("# script").replace("cluster: chat", "cluster: " + scene.cluster()));
+                YamlExample.of(PAGE, "# script")
+                        .replace("cluster: chat", "cluster: " + scene.cluster())
+                        .text());
         return scene.rota(Stream.concat(Stream.of("run", file.toString()), Stream.of(options))
                         .toArray(String[]::new))
                 .orThrow("rota run");
