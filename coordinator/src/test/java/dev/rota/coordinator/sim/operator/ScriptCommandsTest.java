@@ -292,6 +292,29 @@ class ScriptCommandsTest {
     }
 
     @Test
+    void aStandingScriptIsReplacedWhileItsRolloutIsPaused() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota windows add night --short", "rota run silence 2.0 --repeat");
+            awaitRun(s, run -> s.rollouts().contains("shop-1 running"));
+            s.run("rota rollouts pause shop");
+            awaitRun(s, run -> s.rollouts().contains("shop-1 paused"));
+
+            s.output("rota run 2.0 --repeat");
+
+            assertThat(Objects.requireNonNull(
+                                    s.world().committed().runs().standing().get("nightly"))
+                            .script()
+                            .steps())
+                    .hasSize(1);
+            assertThat(run(s).script().steps()).hasSize(2);
+            assertThat(s.rollouts()).containsExactly("shop-1 paused");
+            s.run("rota run remove nightly", "rota rollouts resume shop");
+            awaitRun(s, Run::ended);
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+        });
+    }
+
+    @Test
     void whatWouldStopAScriptIsKnownBeforeItsWindow() {
         Scripted.run(PLAIN, s -> {
             s.run("rota windows add night --short", "config always-review");
