@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
+import dev.rota.coordinator.script.StandingScript;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,9 +24,12 @@ class ScriptCommandsTest {
         return s.world().committed().runs().named("nightly").orElseThrow();
     }
 
+    private static StandingScript standing(Scripted s) {
+        return Objects.requireNonNull(s.world().committed().runs().standing().get("nightly"));
+    }
+
     private static String missed(Scripted s) {
-        return Objects.requireNonNull(s.world().committed().runs().standing().get("nightly"))
-                .missed();
+        return standing(s).missed();
     }
 
     private static List<String> ran(Scripted s) {
@@ -280,11 +284,7 @@ class ScriptCommandsTest {
 
             s.output("rota run compact --repeat");
 
-            assertThat(Objects.requireNonNull(
-                                    s.world().committed().runs().standing().get("nightly"))
-                            .script()
-                            .steps())
-                    .hasSize(1);
+            assertThat(standing(s).script().steps()).hasSize(1);
             assertThat(run(s).script().steps()).hasSize(2);
             s.run("rota run remove nightly", "rota rollouts retry shop");
             awaitRun(s, Run::ended);
@@ -301,11 +301,7 @@ class ScriptCommandsTest {
 
             s.output("rota run 2.0 --repeat");
 
-            assertThat(Objects.requireNonNull(
-                                    s.world().committed().runs().standing().get("nightly"))
-                            .script()
-                            .steps())
-                    .hasSize(1);
+            assertThat(standing(s).script().steps()).hasSize(1);
             assertThat(run(s).script().steps()).hasSize(2);
             assertThat(s.rollouts()).containsExactly("shop-1 paused");
             s.run("rota run remove nightly", "rota rollouts resume shop");
