@@ -3,7 +3,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.rota</groupId>
   <artifactId>rota</artifactId>
-  <version>1.3.0</version>
+  <version>1.4.0</version>
   <packaging>pom</packaging>
   <name>Rota</name>
   <description>Rolling upgrades for self-hosted clusters.</description>

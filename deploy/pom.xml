@@ -4,7 +4,7 @@
   <parent>
     <groupId>dev.rota</groupId>
     <artifactId>rota</artifactId>
-    <version>1.3.0</version>
+    <version>1.4.0</version>
   </parent>
   <artifactId>rota-deploy</artifactId>
   <name>Rota deploy</name>

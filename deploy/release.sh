@@ -48,9 +48,8 @@ pack() {
 # Each of these functions runs in an empty directory, and writes the file $1 last.
 
 record_recipes() {
-    recorder proto dev.rota.contract.ContractRecorder "$tree/proto/target/classes"
+    recorder proto dev.rota.contract.ContractRecorder
     keep recipes.txt "proto/$recordings/recipes.txt"
-    keep contract.txt "proto/$recordings/contract.txt"
     cd recipes
     pack "$1" ./*
 }

@@ -109,8 +109,9 @@ public final class Recipes {
      */
     public List<Recipe> revisions(String name) {
         if (ComposeProducts.isApplication(name)) {
-            // No earlier release knows such a product.
-            return find(name).stream().toList();
+            return revisions(COMPOSE).stream()
+                    .map(generic -> generic.named(name))
+                    .toList();
         }
         return find(name)
                 .map(current -> revisions.computeIfAbsent(name, unused -> loadRevisions(current)))

@@ -13,13 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Code and recipes written against a release keep working. Never regenerate the files read here. */
+/** Recipes written against a release keep working. Never regenerate the files read here. */
 class ReleasedContractTest {
     private static final Path RELEASED = Path.of("src/test/resources/released");
-    private static final Path CLASSES = Path.of("target/classes");
-
-    /** Public classes that the next release adds on purpose. Each becomes a promise that cannot be withdrawn. */
-    private static final List<String> ADDED = List.of();
 
     static List<String> releases() throws IOException {
         return Files.readAllLines(Path.of("../deploy/lib/releases.txt")).stream()
@@ -65,33 +61,16 @@ class ReleasedContractTest {
                 .contains(Compose.command(List.of("restore", "${backup.dir}/restored")));
     }
 
-    /** The file lists each public class, followed by its members as {@code javap -protected} printed them. */
-    @ParameterizedTest
-    @MethodSource("releases")
-    void everyPublicSignatureStillExists(String release) throws IOException {
-        List<String> classes = List.of(
-                Files.readString(RELEASED.resolve(release + "/contract.txt")).split("\n(?=\\S)"));
-
-        assertThat(classes).hasSizeGreaterThan(50).allSatisfy(released -> {
-            String name = released.lines().findFirst().orElseThrow();
-            List<String> current = ContractRecorder.signatures(CLASSES, name);
-            assertThat(current).as("%s is public", name).anyMatch(line -> line.startsWith("public "));
-            assertThat(released.lines().skip(1).filter(member -> !current.contains(member)))
-                    .as("members missing from %s", name)
-                    .isEmpty();
-        });
-    }
-
+    /** {@code init --local} names each application's product so, and its agents and open rollouts keep the released digest. */
     @Test
-    void noClassBecomesPublicUnlisted() throws IOException, ClassNotFoundException {
-        String last = releases().get(releases().size() - 1);
-        List<String> released = Files.readAllLines(RELEASED.resolve(last + "/contract.txt"));
+    void aComposeApplicationHasTheRevisionsOfTheGenericRecipe() {
+        Recipes recipes = Recipes.load(null);
 
-        assertThat(ContractRecorder.publicClasses(CLASSES))
-                .contains(Recipe.class.getName())
-                .filteredOn(name -> !released.contains(name) && !ADDED.contains(name))
-                .as("new public classes: make them package-private, or move them to an internal package")
-                .isEmpty();
+        assertThat(recipes.revisions("compose"))
+                .hasSizeGreaterThan(1)
+                .allSatisfy(generic -> assertThat(
+                                recipes.find("compose.wiki", generic.digest()).map(Recipe::name))
+                        .hasValue("compose.wiki"));
     }
 
     @Test

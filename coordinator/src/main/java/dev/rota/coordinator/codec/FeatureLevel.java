@@ -74,8 +74,11 @@ public final class FeatureLevel {
     /** The first level that stores a full stop whose nodes are watched after their return to service. */
     public static final int EARLY_RETURN = 10;
 
+    /** The first level that stores what Rota 1.4.0 adds, such as the backup after the last write of a full stop. */
+    public static final int KEPT_WRITES = 11;
+
     /** The highest level that this version supports. */
-    public static final int SUPPORTED = COMMANDS;
+    public static final int SUPPORTED = KEPT_WRITES;
 
     private FeatureLevel() {}
 

@@ -395,10 +395,10 @@ class EntryCodecTest {
 
     @Test
     void whatThisVersionCannotReadStopsIt() {
-        byte[] newer = EntryRecord.newBuilder().setFormat(11).build().toByteArray();
+        byte[] newer = EntryRecord.newBuilder().setFormat(12).build().toByteArray();
         assertThatThrownBy(() -> EntryCodec.decode(newer))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("journal entry of format 11, this version reads up to 10");
+                .hasMessage("journal entry of format 12, this version reads up to 11");
         byte[] nothing = EntryRecord.newBuilder().setFormat(1).build().toByteArray();
         assertThatThrownBy(() -> EntryCodec.decode(nothing))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -112,7 +112,7 @@ class JournalStateTest {
     void anOlderCoordinatorSeesTheFormatNumber() throws IOException {
         assertThat(EntryRecord.parseFrom(JournalState.activation(FeatureLevel.SUPPORTED))
                         .getFormat())
-                .isEqualTo(10);
+                .isEqualTo(11);
         assertThat(EntryRecord.parseFrom(record(raised, C1)).getFormat()).isEqualTo(10);
         assertThat(SnapshotCodec.parse(raised.snapshot()).getFormat()).isEqualTo(10);
     }
@@ -133,8 +133,8 @@ class JournalStateTest {
         assertThatThrownBy(() -> initial.apply(record(raised, C1)))
                 .hasMessage("it has format " + FeatureLevel.SUPPORTED + " at feature level 5");
         assertThatThrownBy(() -> raised.apply(
-                        OutcomeRecord.newBuilder().setFormat(11).build().toByteArray()))
-                .hasMessage("journal entry of format 11, this version reads up to 10");
+                        OutcomeRecord.newBuilder().setFormat(12).build().toByteArray()))
+                .hasMessage("journal entry of format 12, this version reads up to 11");
     }
 
     @Test

@@ -192,13 +192,13 @@ class SnapshotCodecTest {
 
     @Test
     void aLaterFormatIsRefusedByItsNumber() {
-        byte[] later = SnapshotRecord.newBuilder().setFormat(11).build().toByteArray();
+        byte[] later = SnapshotRecord.newBuilder().setFormat(12).build().toByteArray();
         assertThatThrownBy(() -> SnapshotCodec.decode(later))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 11, this version reads up to 10");
+                .hasMessage("snapshot of format 12, this version reads up to 11");
         assertThatThrownBy(() -> SnapshotCodec.decode(new byte[0]))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("snapshot of format 0, this version reads up to 10");
+                .hasMessage("snapshot of format 0, this version reads up to 11");
     }
 
     @Test
