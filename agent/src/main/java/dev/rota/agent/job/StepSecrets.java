@@ -41,7 +41,9 @@ final class StepSecrets {
     void begin() throws IOException {
         Set<String> secrets = new TreeSet<>();
         DurableFiles.readText(file).ifPresent(text -> secrets.addAll(List.of(text.split(SEPARATOR, -1))));
-        boolean changed = secrets.addAll(current(targets));
+        KnownSecrets.add(current(targets));
+        // Those of containers are known only from observations, which a restarted agent has not made yet.
+        boolean changed = secrets.addAll(KnownSecrets.all());
         KnownSecrets.add(secrets);
         try {
             if (changed) {

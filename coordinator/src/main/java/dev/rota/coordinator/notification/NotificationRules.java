@@ -340,7 +340,7 @@ public final class NotificationRules {
                     && w.since().equals(h.since())
                     && w.code().equals(h.code());
             if (!known) {
-                held(r, h.code(), h.node(), h.sentence());
+                held(r, h.code(), h.node(), NoticeText.of(h));
             }
         } else if (r.status() instanceof RolloutStatus.Unconfirmed u) {
             held(r, DiagnosticCode.MANUAL_STEP.name(), "", WaitExplanation.manual(r, u));

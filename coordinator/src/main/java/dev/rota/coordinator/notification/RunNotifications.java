@@ -9,6 +9,7 @@ import dev.rota.coordinator.script.CommandRun;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.ScriptStepResult;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,11 +54,11 @@ final class RunNotifications {
 
     private static List<Notification> of(long index, Instant at, Run run) {
         String name = run.script().name();
-        String failures = String.join("; ", run.failures());
+        String failures = String.join("; ", run.failures(RunNotifications::cause));
         String step = "step " + run.number()
                 + run.step().map(Script.Step::name).map(n -> " (" + n + ")").orElse("");
         if (run.status() instanceof RunStatus.Stopped s) {
-            String sentence = s.end().said() + "; script " + name + " stopped at " + step;
+            String sentence = "script " + name + " stopped at " + step + ": " + cause(s.end());
             return one(index, at, run, NotificationKind.HELD, s.end().code(), sentence, "rota why " + run.id());
         } else if (run.manualTask().isPresent()) {
             String sentence = "script " + name + " is waiting for an operator at " + step + ": "
@@ -82,6 +83,10 @@ final class RunNotifications {
             return one(index, at, run, NotificationKind.FINISHED, "aborted", sentence, "rota run show " + run.id());
         }
         return List.of();
+    }
+
+    private static String cause(ScriptStepResult end) {
+        return NoticeText.cause(end.code(), end.said());
     }
 
     private static List<Notification> one(

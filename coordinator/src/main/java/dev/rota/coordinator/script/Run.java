@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.immutables.value.Value;
@@ -158,6 +159,11 @@ public record Run(
 
     /** The failures that have not stopped the run, as sentences. */
     public List<String> failures() {
+        return failures(ScriptStepResult::said);
+    }
+
+    /** The same, with another description of why a step failed. */
+    public List<String> failures(Function<ScriptStepResult, String> cause) {
         List<String> all = new ArrayList<>();
         for (int i = 0; i < ends.size(); i++) {
             ScriptStepResult end = ends.get(i);
@@ -165,21 +171,21 @@ public record Run(
             if (end.outcome() == ScriptStepResult.Outcome.FAILED
                     && script.steps().get(i).continues()
                     && !aborted) {
-                all.add(failure(i, end));
+                all.add(failure(i, cause.apply(end)));
             }
         }
         commands.in(CommandRun.State.UNDO_FAILED)
                 .forEach(c -> all.add("the undo of step " + c.step() + " failed: " + c.failure()));
         for (int i = 0; i < finallyEnds.size(); i++) {
             if (finallyEnds.get(i).outcome() == ScriptStepResult.Outcome.FAILED) {
-                all.add(failure(script.steps().size() + i, finallyEnds.get(i)));
+                all.add(failure(script.steps().size() + i, cause.apply(finallyEnds.get(i))));
             }
         }
         return all;
     }
 
-    private String failure(int index, ScriptStepResult end) {
-        return "step " + (index + 1) + " (" + script.allSteps().get(index).name() + ") failed: " + end.said();
+    private String failure(int index, String cause) {
+        return "step " + (index + 1) + " (" + script.allSteps().get(index).name() + ") failed: " + cause;
     }
 
     /** Whether it has a failure that an operator must answer. A failure under {@code finally} needs that only before a next run. */

@@ -116,7 +116,7 @@ public final class RecoveryService {
         return recent(applies ? n.clusters().first() : "", EXPLAINING)
                 .thenApply(found -> found.filter(r -> r.getActiveRollout().equals(held ? n.rollout() : ""))
                         .flatMap(r -> best(r.getRemediesList()))
-                        .map(RemedyText::sentence)
+                        .map(RemedyText::notice)
                         .orElse(""));
     }
 

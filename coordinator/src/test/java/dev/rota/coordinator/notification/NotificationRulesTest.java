@@ -93,7 +93,7 @@ class NotificationRulesTest {
                 .hasSize(2)
                 .last()
                 .asString()
-                .isEqualTo("held STEP_FAILED n1: n1 failed to install: it ended with 1;"
+                .isEqualTo("held STEP_FAILED n1: the install step of n1 failed;"
                         + " the upgrade of chat to 23.04 is waiting for an operator");
         drive.wait(Duration.ofMinutes(10)).tick();
         assertThat(news()).isEmpty();
@@ -101,6 +101,22 @@ class NotificationRulesTest {
         drive.control(Control.RETRY);
         drive.answer("n1", Outcome.FAILED);
         assertThat(news()).hasSize(1);
+    }
+
+    @Test
+    void aHoldQuotesNothingThatANodeHasSaid() {
+        start(CalendarAdmission.FREE).untilWorking("n1", Phase.START).answer("n1", Outcome.FAILED);
+
+        assertThat(drive.held().sentence()).contains("it ended with 1");
+        assertThat(told).extracting(Notification::text).noneMatch(text -> text.contains("it ended with 1"));
+    }
+
+    @Test
+    void aRefusalIsQuotedOnlyIfItsCodeRulesOutTextOfTheProduct() {
+        assertThat(NoticeText.cause("SMOKE_FAILED", "the log says: bob@example.org"))
+                .isEqualTo("the cause is SMOKE_FAILED");
+        assertThat(NoticeText.cause("", "the log says: bob@example.org")).isEqualTo("it was refused");
+        assertThat(NoticeText.cause("REVIEW_REQUIRED", "review the notes")).isEqualTo("review the notes");
     }
 
     @Test

@@ -22,12 +22,14 @@ import dev.rota.agent.action.compose.model.Image;
 import dev.rota.agent.action.compose.model.ProjectConfig;
 import dev.rota.agent.action.compose.model.Volume;
 import dev.rota.agent.action.compose.rule.Application;
+import dev.rota.agent.action.compose.rule.ContainerSecrets;
 import dev.rota.agent.action.compose.rule.HomeDirectory;
 import dev.rota.agent.action.compose.rule.HostMentions;
 import dev.rota.agent.action.compose.rule.ImageGroups;
 import dev.rota.agent.action.compose.rule.ImageSafety;
 import dev.rota.agent.action.compose.rule.MountRules;
 import dev.rota.agent.action.compose.rule.ProjectGraph;
+import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.Digest;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -98,6 +100,7 @@ final class ManagedService {
     List<Container> containers() {
         if (containers == null) {
             containers = docker.containersOf(settings.project());
+            KnownSecrets.add(ContainerSecrets.of(containers, HostFiles::secret));
         }
         return containers;
     }
@@ -196,6 +199,9 @@ final class ManagedService {
     ProjectGraph graph() {
         if (graph == null) {
             graph = new ProjectGraph(tool().config());
+            String variables =
+                    files().variableFiles().stream().map(ProjectFiles::content).collect(Collectors.joining("\n"));
+            KnownSecrets.add(ContainerSecrets.of(graph.config(), variables, HostFiles::secret));
         }
         return graph;
     }
@@ -320,10 +326,11 @@ final class ManagedService {
 
     /** A failure that quotes the container's log, because a rollback removes the container, and its log with it. */
     ComposeFailure failure(Container container, String message) {
-        List<String> log = docker.log(container);
-        log.forEach(printer::remark);
+        // The agent may not have seen this container yet, and a line is cut below.
+        String log = KnownSecrets.redactor().text(String.join("\n", docker.log(container)));
+        log.lines().forEach(printer::remark);
         return failed(message
-                + FailureLine.of(String.join("\n", log))
+                + FailureLine.of(log)
                         .map(line -> "; its log says: " + line.substring(0, Math.min(200, line.length())))
                         .orElse(""));
     }

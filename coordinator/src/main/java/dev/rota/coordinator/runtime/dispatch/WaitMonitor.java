@@ -160,14 +160,14 @@ public final class WaitMonitor {
         }
         if (!causes.serviceDown().isEmpty() && !w.told) {
             w.told = true;
-            String text =
-                    "the service is down during " + RolloutDescriptions.does(s.plan()) + ": " + causes.serviceDown();
+            // The cause may quote the product's log.
+            String text = "the service is down during " + RolloutDescriptions.does(s.plan());
             // The request id keeps the next leader from repeating it.
             Entry entry = new Entry.Announced(
                     Entry.Announced.SERVICE_DOWN + s.id(), s.plan().cluster(), text, clock.now());
             proposer.after(
                     proposer.runNow(() -> proposer.propose(entry)),
-                    () -> LOG.warn("rollout {}: {}", s.id(), LogText.oneLine(text)),
+                    () -> LOG.warn("rollout {}: {}: {}", s.id(), text, LogText.oneLine(causes.serviceDown())),
                     failure -> w.told = false);
         }
     }

@@ -59,12 +59,13 @@ final class RehearsalRecords {
             findings = "; a rollback needs the backup";
         }
         if (last.intact().verdict() == Verdict.NO) {
-            findings += "; " + last.intact().cause();
+            findings += "; the data does not stay intact";
         }
+        // The report's message may quote the product's log.
         String result = switch (report.outcome()) {
             case PASSED -> findings.isEmpty() ? " passed" : " " + RehearsalSummary.WITH_FINDINGS;
-            case FAILED -> " failed and blocks the upgrade: " + report.message();
-            case REFUSED, INTERRUPTED -> " was " + r.state() + ": " + report.message();
+            case FAILED -> " failed and blocks the upgrade";
+            case REFUSED, INTERRUPTED -> " was " + r.state();
         };
         announce(r, r.state(), title(r) + result + findings);
         return r;

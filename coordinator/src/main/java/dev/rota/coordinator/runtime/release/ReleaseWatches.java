@@ -18,6 +18,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
+import dev.rota.coordinator.notification.NoticeText;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.release.ReleaseSources;
 import dev.rota.coordinator.port.release.ReleaseSources.Listing;
@@ -235,7 +236,8 @@ public final class ReleaseWatches {
                 announce(
                         cluster,
                         code,
-                        "the release policy of cluster " + cluster.name() + " needs an operator: " + sentence);
+                        "the release policy of cluster " + cluster.name() + " needs an operator: "
+                                + NoticeText.cause(code, sentence));
             }
             return store(cluster, last(cluster).with(policy));
         });

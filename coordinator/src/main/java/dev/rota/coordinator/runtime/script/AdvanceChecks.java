@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.UrgentWork;
+import dev.rota.coordinator.notification.NoticeText;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -34,6 +35,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -205,13 +207,7 @@ public final class AdvanceChecks {
         List<Problem> stops = Stream.concat(found.problems().stream(), found.warnings().stream())
                 .filter(problem -> !expected(waiting, problem))
                 .toList();
-        Optional<String> sentence = Optional.of(stops)
-                .filter(any -> !stops.isEmpty())
-                .map(list -> "script " + script.name() + " would stop in its opening at " + waiting.opening() + ": "
-                        + list.stream()
-                                .map(problem -> "at step " + problem.step() + ", " + problem.sentence())
-                                .collect(Collectors.joining("; ")));
-        reports.put(script.name(), new Report(basis, clock.now(), sentence));
+        reports.put(script.name(), new Report(basis, clock.now(), wouldStop(waiting, stops, Problem::sentence)));
         if (proposer.tip().isEmpty()) {
             return;
         }
@@ -226,11 +222,24 @@ public final class AdvanceChecks {
         List<String> causes = stops.stream()
                 .map(problem -> problem.step() + " " + problem.code())
                 .toList();
-        sentence.ifPresent(text -> proposer.after(
+        Optional<String> notice =
+                wouldStop(waiting, stops, problem -> NoticeText.cause(problem.code(), problem.sentence()));
+        notice.ifPresent(text -> proposer.after(
                 proposer.runNow(() -> proposer.propose(
                         ScriptNotices.wouldStop(script, waiting.opening(), causes, text, clock.now()))),
                 () -> {},
                 failure -> LOG.warn("cannot notify about script {}: {}", script.name(), Futures.reason(failure))));
+    }
+
+    private static Optional<String> wouldStop(Waiting waiting, List<Problem> stops, Function<Problem, String> cause) {
+        if (stops.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("script " + waiting.script().name() + " would stop in its opening at " + waiting.opening()
+                + ": "
+                + stops.stream()
+                        .map(problem -> "at step " + problem.step() + ", " + cause.apply(problem))
+                        .collect(Collectors.joining("; ")));
     }
 
     /** The script's author has asked for its manual steps and pauses, and its own rollout occupies its cluster. */

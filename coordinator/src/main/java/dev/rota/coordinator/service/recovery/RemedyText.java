@@ -17,6 +17,16 @@ public final class RemedyText {
                 + (r.getDoubt().isEmpty() ? "" : " (" + r.getDoubt() + ")");
     }
 
+    /** For a notification. What blocks a remedy or speaks against it may quote a product's log, so that is only named. */
+    public static String notice(Remedy r) {
+        Remedy.Builder plain = r.toBuilder().setDoubt(r.getDoubt().isEmpty() ? "" : "it may not help");
+        if (r.getPrecondition().getBlocks()) {
+            plain.getPreconditionBuilder()
+                    .setSentence("resolve " + r.getPrecondition().getCode());
+        }
+        return sentence(plain.build());
+    }
+
     /** The effect and the command. */
     public static String sentence(Remedy r) {
         return effect(r) + (r.getCommand().isEmpty() ? "" : ": '" + r.getCommand() + "'");

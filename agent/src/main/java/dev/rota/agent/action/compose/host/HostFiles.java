@@ -1,5 +1,6 @@
 package dev.rota.agent.action.compose.host;
 
+import dev.rota.input.InputFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -26,6 +27,7 @@ public final class HostFiles {
             Pattern.compile(".*\\.(ya?ml|ini|conf|cfg|php|json|toml|env|xml|properties|py|exs)");
     private static final Pattern DATABASE = Pattern.compile("(?!(?i:thumbs\\.db)).*\\.(db|sqlite3?)");
     private static final long LARGEST_CONFIGURATION = 256 * 1024;
+    private static final int LARGEST_SECRET = 16 * 1024;
     private static final int MOST_ENTRIES = 2000;
 
     private HostFiles() {}
@@ -57,6 +59,17 @@ public final class HostFiles {
     public static boolean hasDatabaseFile(Path source) {
         return regularFiles(source, 2)
                 .anyMatch(file -> DATABASE.matcher(name(file)).matches());
+    }
+
+    /** The text of a file that holds one secret; empty if it is anything else, or unreadable. Only the operator can make it a link. */
+    public static String secret(Path file) {
+        try {
+            return Files.isRegularFile(file)
+                    ? new String(InputFiles.bytes(file, LARGEST_SECRET), StandardCharsets.UTF_8)
+                    : "";
+        } catch (IOException unreadable) {
+            return "";
+        }
     }
 
     /** The text of the configuration files near the top of a mount. */

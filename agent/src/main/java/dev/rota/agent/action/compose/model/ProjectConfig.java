@@ -42,6 +42,13 @@ public final class ProjectConfig {
         return services.getOrDefault(name, new ServiceConfig(name, new JsonFields(new JsonObject())));
     }
 
+    /** Where its secrets come from: with {@code file} the paths, and with {@code environment} the names of the variables. */
+    public List<String> secretSources(String kind) {
+        return json.at("secrets").members().values().stream()
+                .flatMap(secret -> secret.at(kind).texts().stream())
+                .toList();
+    }
+
     public String image(String service) {
         return service(service).image();
     }
