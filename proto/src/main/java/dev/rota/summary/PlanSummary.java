@@ -119,8 +119,9 @@ public final class PlanSummary {
         boolean composeService = ComposeProducts.isGeneric(plan.getProduct())
                 && OperationKind.of(plan.getOperation()).equals(Optional.of(OperationKind.UPGRADE))
                 && plan.getRollbackOf().isEmpty();
+        String condition = policy.getThen().equals("rollback-lossless") ? " if that loses nothing; otherwise hold" : "";
         String ofFullStop = composeService
-                ? "restore the backup and the old image"
+                ? "restore the backup and the old image" + condition
                 : "hold for an operator: a full stop is never rolled back automatically";
         if (OperationKind.BACKUP.label().equals(plan.getOperation())
                 && policy.getThen().startsWith("rollback")) {
@@ -139,7 +140,7 @@ public final class PlanSummary {
         String then = onlyFullStop && policy.getThen().startsWith("rollback")
                 ? ofFullStop
                 : switch (policy.getThen()) {
-                    case "rollback-node" -> "roll back the failed node and end the rollout";
+                    case "rollback-node", "rollback-lossless" -> "roll back the failed node and end the rollout";
                     case "rollback-all" -> "roll back the failed node and those before it, and end the rollout";
                     default -> "hold for an operator";
                 };

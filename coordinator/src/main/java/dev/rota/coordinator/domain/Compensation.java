@@ -20,7 +20,7 @@ public record Compensation(String rollout, String node, Phase phase, Instant sin
 
     /** Whether a successful step of that phase ends the side effect, although it is no undo step. */
     public boolean endsWith(Phase later) {
-        return (phase == Phase.DRAIN && later == Phase.UNDRAIN)
+        return ((phase == Phase.DRAIN || phase == Phase.STOP) && later == Phase.UNDRAIN)
                 || (phase == Phase.BEFORE_TURN && later == Phase.AFTER_TURN);
     }
 

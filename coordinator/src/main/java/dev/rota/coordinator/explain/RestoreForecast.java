@@ -34,10 +34,10 @@ public final class RestoreForecast {
         boolean automatic = plan.operation() instanceof Operation.Upgrade
                 && plan.options().failure().then() != FailurePolicy.Then.HOLD
                 && plan.hops().stream().anyMatch(hop -> restoresFailedNode(plan, hop));
-        return automatic
-                ? "an automatic rollback restores the failed node's backup, and the node loses what was written since; "
-                        + policy.effect()
-                : "";
+        String restore = plan.options().failure().then() == FailurePolicy.Then.ROLLBACK_LOSSLESS
+                ? "an automatic rollback restores the backup only if no client has reached the new release; "
+                : "an automatic rollback restores the failed node's backup, and the node loses what was written since; ";
+        return automatic ? restore + policy.effect() : "";
     }
 
     private static boolean restoresFailedNode(Plan plan, PlannedHop hop) {

@@ -9,6 +9,8 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.ClientAccess;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,9 +78,21 @@ public final class RolloutDescriptions {
             String back = r.rollbacks().keySet().stream()
                     .map(n -> n + " to " + HoldAnswers.before(r, n))
                     .collect(Collectors.joining(", "));
-            return what + " was rolled back (by " + b.by() + "): " + back + "; " + out(r);
+            return what + " was rolled back (by " + b.by() + "): " + back + losses(r) + "; " + out(r);
         }
         return what + " succeeded" + (skips(r).isEmpty() ? "" : ", but without " + NameLists.text(skips(r)));
+    }
+
+    /** A sentence suffix with the writes that the restores of a rollout's own rollback have taken out of service. */
+    private static String losses(RolloutState r) {
+        return r.history().stream()
+                .filter(step -> step.back() && step.phase() == Phase.RESTORE)
+                .map(StepRecord::node)
+                .distinct()
+                .filter(node -> !ClientAccess.keptAway(r, node))
+                .flatMap(node -> r.backupOf(node).stream())
+                .map(backup -> "; " + backup.node() + " lost what was written to it since " + r.timeOfBackup(backup))
+                .collect(Collectors.joining());
     }
 
     /** What operators have skipped. A restore that was not allowed to keep the data is reported with the replaced data. */

@@ -245,7 +245,8 @@ public final class Coordinator implements AutoCloseable {
         this.state = new StateReader(proposer::visibleState);
         ClusterConfig config = new ClusterConfig(
                 new ClusterConfig.Settings(inventory, recipes, outside),
-                () -> proposer.visibleState().registry().inventory());
+                () -> proposer.visibleState().registry().inventory(),
+                replica::featureLevel);
         this.config = config;
         this.memberChanges = new MemberChanges(state, proposer, members, journal);
         this.announcements = new Announcements(proposer, clock);

@@ -45,7 +45,9 @@ public record FailurePolicy(int retries, Duration backoff, Then then) {
         /** The node rolls back to its previous release, and the rollout ends. */
         ROLLBACK_NODE("rollback-node"),
         /** Like {@link #ROLLBACK_NODE}, and all nodes upgraded earlier are then to be rolled back too. */
-        ROLLBACK_ALL("rollback-all");
+        ROLLBACK_ALL("rollback-all"),
+        /** Like {@link #ROLLBACK_NODE} if that loses nothing, otherwise like {@link #HOLD}. It is only a default, of Compose applications. */
+        ROLLBACK_LOSSLESS("rollback-lossless");
 
         private final String label;
 
@@ -56,6 +58,11 @@ public record FailurePolicy(int retries, Duration backoff, Then then) {
         /** The name used on the command line and in the journal. */
         public String label() {
             return label;
+        }
+
+        /** Whether an operator can ask for it. */
+        public boolean isOption() {
+            return this != ROLLBACK_LOSSLESS;
         }
 
         public static Optional<Then> of(String label) {

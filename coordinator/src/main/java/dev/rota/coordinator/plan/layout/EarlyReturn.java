@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan.layout;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.HealthCheck;
@@ -41,6 +42,9 @@ public final class EarlyReturn {
      */
     public static List<Batch> of(
             List<Batch> batches, Recipe recipe, RolloutOptions options, boolean selfContained, boolean tested) {
+        if (options.watchDrained() && ComposeProducts.isGeneric(recipe.name())) {
+            return batches.stream().map(EarlyReturn::keptClosed).toList();
+        }
         boolean drains =
                 recipe.phases().containsKey(Phase.DRAIN) && recipe.phases().containsKey(Phase.UNDRAIN);
         boolean joins = batches.stream().anyMatch(batch -> batch.has(Phase.JOIN));
@@ -55,6 +59,22 @@ public final class EarlyReturn {
         layout.shortenGates(tested && recipe.extensions().testsDrained());
         layout.addWatches();
         return List.copyOf(layout.batches);
+    }
+
+    /** A Compose application returns early through the actions of its {@code verify}. Without them, its undrain opens it. */
+    private static Batch keptClosed(Batch batch) {
+        List<Lane> lanes = batch.lanes().stream()
+                .map(lane -> new Lane(
+                        lane.node(),
+                        lane.steps().stream().map(EarlyReturn::keptClosed).toList()))
+                .toList();
+        return new Batch(batch.title(), lanes, batch.safePoint());
+    }
+
+    private static PlannedStep keptClosed(PlannedStep step) {
+        return step.phase() == Phase.VERIFY
+                ? new PlannedStep(Phase.VERIFY, Recipe.On.SELF, Duration.ZERO, false, step.estimate(), step.back())
+                : step;
     }
 
     /** Where one node starts before the others, it need not wait for them to be undrained. */

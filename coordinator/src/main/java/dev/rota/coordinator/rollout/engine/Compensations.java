@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.turn.ClientAccess;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,12 +95,13 @@ public final class Compensations {
     }
 
     /**
-     * Clears the compensations that a passed health gate proves undone: the node runs, and all members see it. A reload clears none.
+     * Clears the compensations that a passed health gate proves undone: the node runs, and all members see it. A reload clears none,
+     * and the stop of a node that is still closed to clients lasts until its undrain.
      *
      * @param undrainComes whether a separate step will return the node to the load balancer
      */
     static RolloutState verified(RolloutState s, String node, boolean undrainComes) {
-        if (s.plan().operation().keepsNodesInService()) {
+        if (s.plan().operation().keepsNodesInService() || (undrainComes && ClientAccess.isClosed(s, node))) {
             return s;
         }
         return without(

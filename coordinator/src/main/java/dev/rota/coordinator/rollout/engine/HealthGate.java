@@ -25,6 +25,7 @@ import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.turn.ClientAccess;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -328,6 +329,7 @@ final class HealthGate {
     private boolean neverDrained() {
         return plan.members().size() == 1
                 && !Compensations.open(state, node, Phase.DRAIN)
+                && !ClientAccess.isClosed(state, node)
                 && !state.monitoring().known(node, HoldCode.NODE_UNHEALTHY);
     }
 

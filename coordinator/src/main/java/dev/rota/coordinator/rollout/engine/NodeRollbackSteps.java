@@ -23,6 +23,7 @@ import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.ClientAccess;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -122,6 +123,10 @@ public final class NodeRollbackSteps {
                 && state.plan().reconfiguration().isEmpty()) {
             return Optional.of("a single node cannot be rolled back in a full stop");
         }
+        Optional<String> unaccepted = unacceptedRisk();
+        if (unaccepted.isPresent()) {
+            return unaccepted;
+        }
         if (state.plan().operation() instanceof Operation.Upgrade
                 && state.versionBefore(node).equals(hop.to())
                 && state.changed(node)) {
@@ -186,6 +191,12 @@ public final class NodeRollbackSteps {
                 && state.plan().options().failure().then() != FailurePolicy.Then.HOLD
                 && state.plan().members().size() == 1
                 && state.plan().operation() instanceof Operation.Upgrade;
+    }
+
+    /** The default failure policy accepts no loss. */
+    private Optional<String> unacceptedRisk() {
+        boolean byDefault = state.plan().options().failure().then() == FailurePolicy.Then.ROLLBACK_LOSSLESS;
+        return byDefault && restoresComposeService() ? ClientAccess.rollbackRisk(state, node) : Optional.empty();
     }
 
     /** The node has its own data, whose migration has not succeeded, and neither a revert nor a join would replace it. */

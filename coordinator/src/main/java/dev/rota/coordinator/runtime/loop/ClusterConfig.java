@@ -1,9 +1,9 @@
 package dev.rota.coordinator.runtime.loop;
 
-import dev.rota.contract.Compose;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.access.CertificateOwners;
 import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -17,6 +17,7 @@ import dev.rota.coordinator.port.release.ReleaseSettings;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterConfig {
     private final Supplier<InventoryChanges> changes;
+    private final IntSupplier featureLevel;
     private volatile Settings settings;
     private volatile @Nullable Merged merged;
 
@@ -66,7 +68,8 @@ public final class ClusterConfig {
     private record Merged(Inventory configured, InventoryChanges changes, Inventory effective) {}
 
     /** {@code changes} supplies the inventory changes that are visible to the calling thread. */
-    public ClusterConfig(Settings settings, Supplier<InventoryChanges> changes) {
+    public ClusterConfig(Settings settings, Supplier<InventoryChanges> changes, IntSupplier featureLevel) {
+        this.featureLevel = featureLevel;
         this.settings = settings;
         this.changes = changes;
     }
@@ -145,16 +148,15 @@ public final class ClusterConfig {
         return settings.outside().of(cluster);
     }
 
-    /** The default plan options of a cluster. A generic Compose service is rolled back unless they say otherwise. */
+    /** The default plan options of a cluster. Unless they say otherwise, a generic Compose service is rolled back if that loses nothing. */
     public PlanDefaults defaults(String cluster) {
         PlanDefaults configured = checks(cluster).defaults();
-        return inventory()
-                        .cluster(cluster)
-                        .filter(c -> ComposeProducts.isGeneric(c.recipe()))
-                        .flatMap(c -> recipes().find(c.recipe()))
-                        .filter(Compose::supports)
-                        .isPresent()
-                ? configured.orOnFailure(FailurePolicy.Then.ROLLBACK_NODE)
+        boolean generic = inventory()
+                .cluster(cluster)
+                .filter(c -> ComposeProducts.isGeneric(c.recipe()))
+                .isPresent();
+        return generic && featureLevel.getAsInt() >= FeatureLevel.KEPT_WRITES
+                ? configured.orOnFailure(FailurePolicy.Then.ROLLBACK_LOSSLESS)
                 : configured;
     }
 

@@ -70,6 +70,7 @@ public final class OriginalRequest {
                         defaults.onFailure()
                                 .filter(any -> !plan.operation().recovers())
                                 .orElse(usual.then()))
+                .filter(FailurePolicy.Then::isOption)
                 .ifPresent(then -> q.getFailureBuilder().setThen(then.label()));
         changed(o.failure().retries(), 0).ifPresent(n -> q.getFailureBuilder().setRetries(n));
         time(

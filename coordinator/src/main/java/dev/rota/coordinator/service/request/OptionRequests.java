@@ -159,6 +159,7 @@ final class OptionRequests {
         FailurePolicy.Then then = f.getThen().isEmpty()
                 ? fallback
                 : FailurePolicy.Then.of(f.getThen())
+                        .filter(FailurePolicy.Then::isOption)
                         .orElseThrow(() -> usage("the failure policy must be hold, rollback-node or rollback-all, not '"
                                 + f.getThen() + "'"));
         if (f.getRetries() < 0 || f.getRetries() > FailurePolicy.MAX_RETRIES) {

@@ -37,7 +37,8 @@ public final class DefaultsViews {
         inherited.gate().every().ifPresent(time -> used.add("gate-every: " + Units.format(time)));
         inherited
                 .onFailure()
-                .filter(then -> then == plan.options().failure().then())
+                .filter(then ->
+                        then.isOption() && then == plan.options().failure().then())
                 .ifPresent(then -> used.add("on-failure: " + then.label()));
         inherited.retries().ifPresent(retries -> used.add("retries: " + retries));
         inherited.retryBackoff().ifPresent(time -> used.add("retry-backoff: " + Units.format(time)));

@@ -643,7 +643,7 @@ final class Generator {
     private String options() {
         return option(18, "--mode full-stop")
                 + option(25, "--retries 1")
-                + option(shop.has(Trait.COMPOSE) ? 85 : 25, "--on-failure " + pick("rollback-node", "rollback-all"))
+                + option(25, "--on-failure " + pick("rollback-node", "rollback-all"))
                 + option(8, "--max-unavailable 2")
                 + option(8, "--canary 1" + option(60, "--pause-after-canary"));
     }

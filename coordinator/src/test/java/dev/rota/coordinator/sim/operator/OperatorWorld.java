@@ -109,7 +109,11 @@ final class OperatorWorld extends Site {
                         .filter(r -> plansWithLoss.contains(r.plan().id())
                                 || (traits.contains(Trait.COMPOSE)
                                         && r.hop().rollbackOf().isEmpty()
-                                        && r.plan().options().failure().then() != FailurePolicy.Then.HOLD))
+                                        && Set.of(FailurePolicy.Then.ROLLBACK_NODE, FailurePolicy.Then.ROLLBACK_ALL)
+                                                .contains(r.plan()
+                                                        .options()
+                                                        .failure()
+                                                        .then())))
                         .isPresent());
         this.requirements = new Requirements(schedule);
         createCoordinators();

@@ -59,6 +59,9 @@ final class Session {
     static Result generateCompose(long seed) {
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         Set<Trait> traits = EnumSet.of(Trait.COMPOSE, Trait.FULL_STOP, Trait.STOPPED_BACKUP, Trait.RESTORE);
+        if (seed % 4 == 3) {
+            traits.add(Trait.STARTS_OPEN);
+        }
         return run(seed, traits, session -> new Generator(session, random).run(), false);
     }
 

@@ -87,6 +87,9 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         }
         if (ask.getSurvey() && shop.has(Trait.COMPOSE)) {
             b.putFacts("rota_project", "shop");
+            if (shop.has(Trait.EXTERNAL_DATABASE)) {
+                b.putFacts("rota_databases", "the database at db.example.org");
+            }
         }
         if (ask.getSurvey() && !shop.has(Trait.OLD_AGENTS)) {
             b.getBackupsBuilder().setComplete(true);

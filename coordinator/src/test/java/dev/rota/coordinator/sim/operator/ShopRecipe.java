@@ -125,7 +125,7 @@ final class ShopRecipe {
                 .append("{archive: {paths: [/srv], to: '${backup.dir}/d.tar.gz'}}]}\n")
                 .append(
                         "  stop: {within: 10s, estimate: 1s, do: [{run: [/bin/stop], until: [{process: {pid: /run/shop.pid, runs: false}}]}]}\n");
-        Stream.of("drain", "install", "start", "cleanup")
+        Stream.of(has(Trait.COMPOSE) ? "verify" : "drain", "install", "start", "cleanup")
                 .forEach(name -> text.append(phase(name, "")).append('\n'));
         if (!has(Trait.NO_UNDRAIN)) {
             text.append(phase("undrain", "")).append('\n');

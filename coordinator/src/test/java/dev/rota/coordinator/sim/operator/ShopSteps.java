@@ -6,6 +6,7 @@ import dev.rota.contract.Values;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.sim.Breach;
+import dev.rota.internal.ClientFacts;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
@@ -126,6 +127,9 @@ final class ShopSteps {
         if (step.phase == Phase.MIGRATE && step.upgrades()) {
             step.server.store.migratedIn = step.rollout;
         }
+        if (step.closes()) {
+            return result.toBuilder().putFacts(ClientFacts.CLOSED, "yes").build();
+        }
         return step.phase != Phase.BACKUP
                 ? result
                 : result.toBuilder()
@@ -202,6 +206,11 @@ final class ShopSteps {
             return !order.getBack() && to > from;
         }
 
+        /** Whether the release that it installs starts closed to clients. */
+        boolean closes() {
+            return phase == Phase.INSTALL && shop.has(Trait.COMPOSE) && !shop.has(Trait.STARTS_OPEN) && upgrades();
+        }
+
         String perform() {
             switch (phase) {
                 case BACKUP -> {
@@ -211,6 +220,7 @@ final class ShopSteps {
                     backUp();
                 }
                 case DRAIN -> shop.drain(server);
+                case VERIFY -> server.drained &= !shop.has(Trait.COMPOSE);
                 case UNDRAIN -> server.drained = false;
                 case LEAVE -> {
                     shop.detach(server);
@@ -308,7 +318,7 @@ final class ShopSteps {
 
         /** The agent also does this before {@code install}, {@code migrate} and {@code restore} if the product runs. */
         private void stop() {
-            if (server.runs() && !server.drained && !server.store.empty) {
+            if (server.runs() && !server.drained && !server.store.empty && !shop.has(Trait.COMPOSE)) {
                 throw new Breach(
                         server.name.equals(shop.master(server))
                                 ? "a serving master is stopped undrained"
@@ -325,6 +335,9 @@ final class ShopSteps {
             }
             lastUpgrade = upgrades() ? rollout : order.getBack() && to != from ? "" : lastUpgrade;
             server.installed = to;
+            if (shop.has(Trait.COMPOSE)) {
+                server.drained = closes();
+            }
             if (upgrades() && order.hasArtifact()) {
                 server.artifacts.put(to, order.getArtifact().getSha256());
             }

@@ -38,8 +38,12 @@ enum Trait {
     MANUAL,
     TWO_NODES,
     THREE_COORDINATORS,
-    /** One node, whose recipe has the name of the generic Compose recipe. Its full stop can be rolled back. */
+    /** One node with the generic Compose recipe. It has no drain, and a new release counts as drained until its verify or undrain. */
     COMPOSE,
+    /** Clients reach a new Compose release at once, as on the host's network or with the recipe of Rota 1.3.0. */
+    STARTS_OPEN,
+    /** The Compose service has a database that no backup covers. */
+    EXTERNAL_DATABASE,
     /** Three nodes of the role meta, which alone has the quorum and the master, then two of the role web and one of the role edge. */
     ROLES,
     /** Three shards of two nodes, each with its own master. */
@@ -123,6 +127,8 @@ enum Trait {
             case THREE_COORDINATORS -> 10;
             case BREAKS_OLD_NODES, REJECTS_NEWER_DATA -> 0;
             case COMPOSE,
+                    STARTS_OPEN,
+                    EXTERNAL_DATABASE,
                     STAGING,
                     ROLES,
                     SHARDS,

@@ -1,0 +1,9 @@
+package dev.rota.internal;
+
+/** The facts with which an agent says whether clients can reach a release. */
+public final class ClientFacts {
+    /** Of an {@code install} step: the release will start closed to clients, and stay so until an action of {@code verify} or {@code undrain}. */
+    public static final String CLOSED = "clients.closed";
+
+    private ClientFacts() {}
+}
