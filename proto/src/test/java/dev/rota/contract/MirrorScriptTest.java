@@ -45,6 +45,15 @@ class MirrorScriptTest {
     }
 
     @Test
+    void replacedDataIsLeftOut() throws IOException {
+        assertThat(run("""
+                        mkdir -p top/disk/.rota-replaced-h-n; touch top/disk/file top/disk/.rota-replaced-h-n/old
+                        mirror top
+                        """))
+                .containsExactly("fact: rehearsal.mount.mirror-1=" + directory + "/top", "mirror-1/disk/file");
+    }
+
+    @Test
     void theScratchDirectoryIsNotCopiedIntoItself() throws IOException {
         assertThat(run("touch file; mirror . scripts"))
                 .contains("mirror-1/file")

@@ -20,6 +20,7 @@ import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.JobStore;
+import dev.rota.agent.job.store.ReplacedDataLock;
 import dev.rota.agent.job.store.RolloutHistory;
 import dev.rota.agent.job.store.ScriptFiles;
 import dev.rota.agent.job.store.TermStore;
@@ -38,12 +39,14 @@ import dev.rota.wire.agent.v1.Prefetch;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepHistory;
 import dev.rota.wire.agent.v1.StepId;
+import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -141,18 +144,21 @@ public final class JobManager implements AutoCloseable {
         KnownSecrets.add(StepSecrets.current(subjects));
     }
 
-    /** Resumes every step that an earlier agent process left unfinished. */
+    /** Resumes every step that an earlier agent process left unfinished, and locks the replaced data that none of them uses. */
     public synchronized void resume() throws IOException {
         prune();
+        Set<Path> inUse = new HashSet<>();
         for (Map.Entry<JobId, JobDirectory> e : store.open().entrySet()) {
             JobDirectory directory = e.getValue();
             Optional<StepResult> result = directory.result();
             open.put(e.getKey(), result);
             if (result.isEmpty()) {
                 LOG.info("resuming step {}", e.getKey());
+                replacedBy(directory).ifPresent(inUse::add);
                 start(e.getKey(), directory);
             }
         }
+        ReplacedDataLock.lockAll(contexts.places(), inUse);
     }
 
     /** Starts or refuses a request, or treats it as a duplicate of a known step. The listener receives the result. */
@@ -303,7 +309,7 @@ public final class JobManager implements AutoCloseable {
     private void work(JobId id, JobDirectory directory) {
         try {
             StepSecrets secrets = new StepSecrets(subjects, directory);
-            StepResult raw = result(id, directory, secrets);
+            StepResult raw = lockReplaced(directory, result(id, directory, secrets));
             StepResult result = new MessageRedactor(secrets.redactor()).redact(raw);
             record(directory, result);
             secrets.end();
@@ -318,6 +324,37 @@ public final class JobManager implements AutoCloseable {
             synchronized (this) {
                 workers.remove(id);
             }
+        }
+    }
+
+    /** A step that leaves replaced data open fails, so that the product is not started beside it. */
+    private StepResult lockReplaced(JobDirectory directory, StepResult result) {
+        Optional<Path> replaced = replacedBy(directory);
+        try {
+            if (replaced.isPresent()) {
+                ReplacedDataLock.lock(replaced.get());
+            }
+        } catch (IOException e) {
+            LOG.error("{}", e.getMessage());
+            if (result.getOutcome() == StepOutcome.STEP_OUTCOME_DONE) {
+                return result.toBuilder()
+                        .setOutcome(StepOutcome.STEP_OUTCOME_FAILED)
+                        .setCode(StepCode.IO_ERROR.name())
+                        .setMessage(String.valueOf(e.getMessage()))
+                        .build();
+            }
+        }
+        return result;
+    }
+
+    /** Where the step's hop keeps replaced data. Empty if the request is unreadable, which the step itself reports. */
+    private Optional<Path> replacedBy(JobDirectory directory) {
+        try {
+            RunStep order = directory.order();
+            return Optional.of(contexts.places()
+                    .replaced(ContextFactory.hop(order), order.getId().getNode()));
+        } catch (IOException | IllegalArgumentException e) {
+            return Optional.empty();
         }
     }
 

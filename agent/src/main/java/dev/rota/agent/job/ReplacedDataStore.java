@@ -8,6 +8,7 @@ import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobId;
+import dev.rota.agent.job.store.ReplacedDataLock;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupList;
@@ -57,6 +58,7 @@ final class ReplacedDataStore {
         if (owner.isPresent()) {
             FileTrees.chown(directory, owner.get().uid(), owner.get().gid());
         }
+        ReplacedDataLock.unlock(directory, context.user());
     }
 
     /** The facts about what the step's directory holds now, whatever the step's outcome. */
@@ -108,34 +110,32 @@ final class ReplacedDataStore {
         for (BackupList record : records(new ArrayList<>())) {
             Backup origin = record.getBackups(0);
             if (origin.getKeepUntil().getSeconds() < now.getEpochSecond()) {
-                remove(origin, now);
+                try {
+                    ReplacedDataLock.access(directory(origin), () -> remove(origin, now));
+                } catch (IOException e) {
+                    LOG.warn("{} cannot be removed: {}", directory(origin), e.toString());
+                }
             }
         }
     }
 
-    private void remove(Backup origin, Instant now) {
+    private void remove(Backup origin, Instant now) throws IOException {
         Path directory = directory(origin);
-        try {
-            for (Path location : locations(directory)) {
-                if (writtenRecently(location, now)) {
-                    LOG.warn(
-                            "{} has expired, but stays because a program has written to it since the restore",
-                            location);
-                    return;
-                }
+        for (Path location : locations(directory)) {
+            if (writtenRecently(location, now)) {
+                LOG.warn("{} has expired, but stays because a program has written to it since the restore", location);
+                return;
             }
-            for (Path location : locations(directory)) {
-                FileTrees.delete(location);
-            }
-            FileTrees.delete(directory);
-            Files.delete(recordOf(origin));
-            if (entries(directory.resolveSibling("")).isEmpty()) {
-                Files.delete(directory.resolveSibling(""));
-            }
-            LOG.info("the data that {} replaced has expired, and was removed", origin.getRollout());
-        } catch (IOException e) {
-            LOG.warn("{} cannot be removed: {}", directory, e.toString());
         }
+        for (Path location : locations(directory)) {
+            FileTrees.delete(location);
+        }
+        FileTrees.delete(directory);
+        Files.delete(recordOf(origin));
+        if (entries(directory.resolveSibling("")).isEmpty()) {
+            Files.delete(directory.resolveSibling(""));
+        }
+        LOG.info("the data that {} replaced has expired, and was removed", origin.getRollout());
     }
 
     /** A program can set any modification time, so the change time counts too, and a modification in the future does not. */
@@ -145,7 +145,9 @@ final class ReplacedDataStore {
         FileTrees.visit(location, (path, attributes) -> {
             Instant modified = attributes.lastModifiedTime().toInstant();
             Instant changed = ((FileTime) Files.getAttribute(path, "unix:ctime", NOFOLLOW_LINKS)).toInstant();
-            found[0] = changed.isAfter(since) || (modified.isAfter(since) && modified.isBefore(now));
+            // Locking changes the top directory.
+            boolean changedRecently = changed.isAfter(since) && !path.equals(location);
+            found[0] = changedRecently || (modified.isAfter(since) && modified.isBefore(now));
             return !found[0];
         });
         return found[0];
@@ -194,17 +196,13 @@ final class ReplacedDataStore {
         return all;
     }
 
-    /** The linked directories, and last the directory itself if it has data. The recipe's user makes the links, so the name must match. */
+    /** The linked directories, and last the directory itself if it has data. */
     private static List<Path> locations(Path directory) throws IOException {
-        List<Path> all = new ArrayList<>();
+        List<Path> all = new ArrayList<>(ReplacedDataLock.stores(directory));
         boolean hasData = false;
         for (Path entry : entries(directory)) {
-            Path target = Files.isSymbolicLink(entry) ? Files.readSymbolicLink(entry) : entry;
-            if (!target.isAbsolute() || !target.endsWith(directory.getFileName())) {
-                hasData |= !entry.endsWith(NOTES);
-            } else if (Files.isDirectory(target, NOFOLLOW_LINKS)) {
-                all.add(target);
-            }
+            hasData |= !entry.endsWith(NOTES)
+                    && ReplacedDataLock.linkedStore(entry).isEmpty();
         }
         if (hasData) {
             all.add(directory);

@@ -38,6 +38,7 @@ final class Scene implements JobListener, AutoCloseable {
         throw new ArtifactSource.UnavailableException("there is none");
     };
     long diskFloorBytes;
+    RunAs user = RunAs.self();
     Map<String, CommandDefinition> commands = Map.of();
     Clock clock = Clock.systemUTC();
     private Optional<JobManager> jobs = Optional.empty();
@@ -112,15 +113,7 @@ final class Scene implements JobListener, AutoCloseable {
     JobManager jobs() throws IOException {
         Path data = Files.createDirectories(root.resolve("data"));
         ContextFactory contexts = new ContextFactory(
-                "n1",
-                recipe,
-                parameters,
-                RunAs.self(),
-                new DataLayout(data),
-                source,
-                1024 * 1024,
-                diskFloorBytes,
-                clock);
+                "n1", recipe, parameters, user, new DataLayout(data), source, 1024 * 1024, diskFloorBytes, clock);
         JobManager opened = new JobManager(
                 new StepTargets(contexts, Optional.empty(), List.of(), commands),
                 new TermStore(data),

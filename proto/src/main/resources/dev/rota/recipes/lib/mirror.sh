@@ -55,10 +55,13 @@ mirror_directory() {
 mirror_tree() (
   from=$1 to=$2 whole=yes
   shift 2
+  # What a rollback has replaced is locked.
+  case ${from##*/} in .rota-replaced-*) exit 0 ;; esac
   for excluded; do
     [ "$excluded" != "$from" ] || { [ ! -d "$from" ] || mirror_directory "$from" "$to"; exit; }
     case $excluded in "$from"/*) whole= ;; esac
   done
+  [ -z "$whole" ] || [ -z "$(find "$from" -name '.rota-replaced-*' -prune -print -quit 2>/dev/null)" ] || whole=
   if [ ! -d "$from" ] || [ -L "$from" ] || { [ -n "$whole" ] && [ ! -e "$from/lost+found" ]; }; then
     mirror_directory "${from%/*}" "${to%/*}" && cp -aT -- "$from" "$to"
     exit

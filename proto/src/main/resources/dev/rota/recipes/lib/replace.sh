@@ -6,6 +6,9 @@
 #   replace_skipped   paths that are not touched
 #   replace_pinned    paths that keep their inode, because a container has mounted them
 #   replace_exposed   directories that a product or a web server sees
+#   replace_private   one directory that no web server publishes. Stores are then made in it or in the restored directory, and never
+#                     beside that, where a web server that runs during the restore might publish them
+# The agent locks the stores when the step has ended.
 
 newline='
 '
@@ -41,7 +44,7 @@ store_for() (
     if has_path "${replace_exposed:-}" "$above"; then outside=${above%/*}; fi
     above=${above%/*}
   done
-  for parent in "$outside" "$1"; do
+  for parent in "${replace_private:-$outside}" "$1"; do
     store=$parent/${name:-.rota-replaced-$(path_key "$1")}
     if [ ! -w "$parent/" ] || [ -L "$store" ] || [ "$(rename_domain "$parent" 2>/dev/null)" != "$domain" ]; then continue; fi
     link=$own/$(path_key "$store")

@@ -4,7 +4,7 @@ backup=$1 root=${2:?the parameter root is empty} data=$3 secret=$4
 # shellcheck source=../lib/replace.sh
 . "$ROTA_REPLACE_LIB"
 
-listing() { find "$1/" ! -type d -printf '%s %Ts %P\0' | LC_ALL=C sort -z; }
+listing() { find "$1/" -name '.rota-replaced-*' -prune -o ! -type d -printf '%s %Ts %P\0' | LC_ALL=C sort -z; }
 
 # Uploaded files never change, so newer ones can stay: the restored database does not refer to them.
 restore_uploads() {

@@ -25,8 +25,8 @@ fi
 fail() { printf 'error: %s\n' "$*"; exit 1; }
 
 restore_files() {
-  # The first is config, in the web root.
-  [ $# = 0 ] || replace_exposed=$(readlink -m "$(dirname "$1")")
+  # The last is the data directory. Any directory above the installation may be a web root.
+  for directory; do replace_private=$(readlink -m "$directory"); done
   restore_directories "$@"
   # Apps in other directories. Their markers stay, because their paths are not known later.
   apps=${restored:?}/apps-of-others

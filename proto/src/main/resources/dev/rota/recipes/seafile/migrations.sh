@@ -22,9 +22,12 @@ fail() { printf 'error: %s\n' "$*"; exit 1; }
 
 # The scripts append to the configuration on every run, so a failed or killed one must leave it unchanged.
 save_configuration() {
-  discard_copy && cp -a "$conf/" "$done.part" && echo "$step" >"$done.step" && sync -f "$done.part" && mv "$done.part" "$done.conf"
+  discard_copy && mkdir -m 700 "$done.part" && with_entries "$conf" cp -a -t "$done.part" &&
+    echo "$step" >"$done.step" && sync -f "$done.part" && mv "$done.part" "$done.conf"
 }
-restore_configuration() { find "$conf/" -mindepth 1 -delete && cp -a "$done.conf/." "$conf/" && sync -f "$conf" && discard_copy; }
+restore_configuration() { with_entries "$conf" rm -rf && with_entries "$done.conf" cp -a -t "$conf/" && sync -f "$conf" && discard_copy; }
+# with_entries DIRECTORY COMMAND...: appends all its entries but the data that a rollback has replaced, which is locked.
+with_entries() (directory=$1 && shift && find "$directory/" -mindepth 1 -maxdepth 1 ! -name '.rota-replaced-*' -exec "$@" {} +)
 # Renames first, so that a partly deleted copy is never restored.
 discard_copy() { rm -rf "${done:?}.part" && { [ ! -e "$done.conf" ] || mv "$done.conf" "$done.part"; } && rm -rf "${done:?}.part"; }
 

@@ -152,6 +152,23 @@ class ReplaceScriptTest {
     }
 
     @Test
+    void nextcloudsReplacedFilesStayBelowItsDataDirectory() throws IOException, InterruptedException {
+        assertThat(runWithMounts("""
+                mkdir www; mount -t tmpfs none www
+                root=$PWD/www/html/nextcloud
+                put old saved/config/config.php saved/data/private saved/dump/database.sql
+                put new $root/config/config.php $root/data/private
+                put 'require_dump() { :; }; database_restore() { :; }' database.sh
+                ROTA_DATABASE_LIB=$PWD/database.sh ROTA_RESTORE_LIB=$recipes/lib/restore.sh \\
+                  sh "$recipes/nextcloud/backups.sh" restore sqlite db secret "$PWD/saved" dump h n $root/config $root/data >/dev/null
+                cat $root/data/private
+                find www -name '.rota-replaced-*'; show "$root/data/.rota-replaced-h-n/1$root"
+                """).lines())
+                .containsExactly(
+                        "old", "www/html/nextcloud/data/.rota-replaced-h-n", "config/config.php:new data/private:new");
+    }
+
+    @Test
     void aFullDiskChangesNothing() throws IOException, InterruptedException {
         assertThat(runWithMounts("""
                 mkdir disk saved; mount -t tmpfs -o size=64k none disk
