@@ -19,6 +19,8 @@ RESTIC_PASSWORD='password of the repository'
 AWS_ACCESS_KEY_ID=rota
 AWS_SECRET_ACCESS_KEY=secret-of-the-store
 END
+    sed "s|^RESTIC_REPOSITORY=.*|&-coordinator|; s/of the repository/of the coordinator/" /etc/rota/restic.env |
+        install -m 600 /dev/stdin /etc/rota/coordinator-restic.env
 }
 
 # in_repository ARGUMENT...: runs restic.

@@ -109,6 +109,27 @@ class LostHostIT {
     }
 
     @Test
+    void theCoordinatorSharesNoRepositoryWithAnotherHost() throws IOException, InterruptedException {
+        startWiki();
+        guide("backups.md", Map.of());
+        String backUp = "rota-coordinator backup --config /etc/rota/coordinator.yaml --repository $repository/";
+        sh("""
+            echo other > /srv/other
+            in_repository backup --quiet --host web --tag rota,kind=node,node=blog /srv/other
+            in_repository backup --quiet --host control --tag rota,kind=coordinator,coordinator=c2 /srv/other
+            """);
+
+        assertThat(sh("if " + backUp + " 2>&1; then exit 1; fi")).contains("has copies from agents on web");
+        assertThat(sh("rota nodes backups wiki 2>&1 || :; rota doctor || :")).contains("coordinator on control");
+        assertThat(sh("rota backup wiki --yes --stable 0s")).contains("not copied");
+        assertThat(sh("in_repository snapshots --json | grep -oE 'kind=[a-z]+' | sort | xargs"))
+                .isEqualTo("kind=coordinator kind=coordinator kind=node kind=node");
+
+        sh("in_repository forget --prune $(in_repository snapshots --tag kind=coordinator | grep -oE '^[0-9a-f]{8} ')");
+        assertThat(sh("rota backup wiki --yes --stable 0s")).doesNotContain("not copied");
+    }
+
+    @Test
     void aNextcloudServerComesBackWithItsCoordinator() throws IOException, InterruptedException {
         NextcloudReleases releases = NextcloudReleases.find();
         Path deb = RotaPackages.deb();

@@ -12,9 +12,11 @@ import dev.rota.agent.config.CopySettings;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.enrollment.LocalHost;
 import dev.rota.internal.restic.Restic;
 import dev.rota.internal.restic.ResticSecrets;
 import dev.rota.internal.restic.Snapshot;
+import dev.rota.internal.restic.SnapshotKind;
 import dev.rota.net.PemFiles;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupCopy;
@@ -78,18 +80,35 @@ public final class CopyStore {
             }
             list.setCopyFailure(
                     shortened(DurableFiles.readText(directory.resolve(FAILURE)).orElse("")));
-            copies(restic(repository), FOR_LISTS).stream()
-                    .map(Copy::described)
-                    .limit(MAX_LISTED)
-                    .forEach(list::addCopies);
+            List<Snapshot> all = restic(repository).snapshots(FOR_LISTS);
+            copies(all).stream().map(Copy::described).limit(MAX_LISTED).forEach(list::addCopies);
+            exposedKey(repository, all).map(CopyStore::shortened).ifPresent(list::setCopyFailure);
         } catch (IOException e) {
             list.setRepositoryProblem(shortened(String.valueOf(e.getMessage())));
         }
     }
 
-    /** Fails unless the repository can be read. */
+    /** Fails unless the repository can be read, and may take this node's copies. */
     public void test(String repository) throws IOException, InterruptedException {
-        var unused = copies(restic(repository), FOR_STEPS);
+        var unused = copiesBeforeWriting(repository);
+    }
+
+    private List<Copy> copiesBeforeWriting(String repository) throws IOException, InterruptedException {
+        List<Snapshot> all = restic(repository).snapshots(FOR_STEPS);
+        Optional<String> problem = exposedKey(repository, all);
+        if (problem.isPresent()) {
+            throw new IOException(problem.get());
+        }
+        return copies(all);
+    }
+
+    private Optional<String> exposedKey(String repository, List<Snapshot> all) throws IOException {
+        return SnapshotKind.NODE.conflictingHosts(node, LocalHost.name(), all).stream()
+                .findFirst()
+                .map(
+                        host -> repository + " has backups of the coordinator on " + host
+                                + ", so this host can read the key of the certificate authority. Give the coordinator a repository"
+                                + " and a password of its own, then forget and prune what 'restic snapshots --tag kind=coordinator' lists here");
     }
 
     /** Records the setup as it is before a rollout changes it. Returns the paths that were left out for their size. */
@@ -107,7 +126,7 @@ public final class CopyStore {
     public void copy(CopyOrder order, List<Backup> backups, Progress progress, Consumer<String> output)
             throws ActionFailure, IOException, InterruptedException {
         Restic restic = restic(order.getRepository());
-        List<Copy> present = copies(restic, FOR_STEPS);
+        List<Copy> present = copiesBeforeWriting(order.getRepository());
         // restic also keeps the snapshot of a run that has failed to read a file.
         List<String> complete = new ArrayList<>(DurableFiles.readText(directory.resolve(COPIED))
                 .orElse("")
@@ -166,7 +185,7 @@ public final class CopyStore {
      */
     public void forgetOld(CopyOrder order, Collection<String> neededRollouts) throws IOException, InterruptedException {
         Restic restic = restic(order.getRepository());
-        List<Copy> own = copies(restic, FOR_STEPS).stream()
+        List<Copy> own = copies(restic.snapshots(FOR_STEPS)).stream()
                 .filter(copy -> !copy.described().getForeign())
                 .toList();
         List<Snapshot> old = own.stream()
@@ -177,7 +196,9 @@ public final class CopyStore {
                 .toList();
         if (!old.isEmpty()
                 && restic.forget(old)
-                && copies(restic, FOR_STEPS).stream().map(Copy::snapshot).anyMatch(old::contains)) {
+                && copies(restic.snapshots(FOR_STEPS)).stream()
+                        .map(Copy::snapshot)
+                        .anyMatch(old::contains)) {
             throw new IOException(order.getRepository() + " has kept them");
         }
     }
@@ -196,7 +217,7 @@ public final class CopyStore {
     public Optional<Backup> fetch(String repository, String sha256, Path target, Progress progress)
             throws ActionFailure, IOException, InterruptedException {
         Restic restic = restic(repository);
-        Optional<Copy> copy = copies(restic, FOR_STEPS).stream()
+        Optional<Copy> copy = copies(restic.snapshots(FOR_STEPS)).stream()
                 .filter(candidate -> candidate.holds(sha256))
                 .findFirst();
         if (copy.isEmpty()) {
@@ -246,9 +267,10 @@ public final class CopyStore {
     }
 
     /** The copies of this node and its recipe, by the time of their backups, newest first. */
-    private List<Copy> copies(Restic restic, Duration limit) throws IOException, InterruptedException {
+    private List<Copy> copies(List<Snapshot> all) throws IOException {
         String installation = installation();
-        List<Copy> copies = restic.snapshots(CopyTags.NODE, node, limit).stream()
+        List<Copy> copies = all.stream()
+                .filter(snapshot -> snapshot.tag(CopyTags.NODE).equals(node))
                 .filter(snapshot ->
                         snapshot.tag(CopyTags.RECIPE).equals(context.recipe().name()))
                 .flatMap(snapshot ->

@@ -3,6 +3,7 @@ package dev.rota.agent.copy;
 import com.google.protobuf.Timestamp;
 import dev.rota.internal.restic.Restic;
 import dev.rota.internal.restic.Snapshot;
+import dev.rota.internal.restic.SnapshotKind;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupCopy;
 import java.time.DateTimeException;
@@ -14,8 +15,6 @@ import java.util.stream.Stream;
 
 /** The tags that describe a backup in a repository, so that a list needs nothing else. */
 public final class CopyTags {
-    public static final String KIND = "kind";
-    public static final String OF_NODE = "node";
     public static final String NODE = "node";
     public static final String RECIPE = "recipe";
     /** Set if the snapshot has the node's setup. */
@@ -26,11 +25,8 @@ public final class CopyTags {
     private CopyTags() {}
 
     static Map<String, String> of(Backup backup, String holder) {
-        return new TreeMap<>(Map.of(
-                KIND,
-                OF_NODE,
-                NODE,
-                backup.getNode(),
+        Map<String, String> tags = new TreeMap<>(SnapshotKind.NODE.tags(backup.getNode()));
+        tags.putAll(Map.of(
                 "backup",
                 backup.getHop(),
                 "holder",
@@ -47,6 +43,7 @@ public final class CopyTags {
                 Long.toString(backup.getSizeBytes()),
                 "files",
                 Long.toString(backup.getFiles())));
+        return tags;
     }
 
     /** Empty if the tags are not as Rota writes them, for example after {@code restic tag}. */

@@ -62,7 +62,8 @@ public final class RestoreSetupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Restic restic = new Restic(repository, ResticSecrets.read(secrets), Optional.empty());
-        List<Snapshot> all = restic.snapshots(CopyTags.SETUP, "yes", Duration.ofMinutes(2)).stream()
+        List<Snapshot> all = restic.snapshots(Duration.ofMinutes(2)).stream()
+                .filter(snapshot -> snapshot.tag(CopyTags.SETUP).equals("yes"))
                 .filter(snapshot -> CopyTags.read(snapshot, "").isPresent())
                 .toList();
         String host = LocalHost.name();

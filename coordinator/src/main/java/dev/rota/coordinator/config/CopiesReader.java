@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Reads the key {@code backups} of the whole file and of each cluster, which overrides single settings. */
-final class CopiesReader {
+public final class CopiesReader {
     private static final int MAX_KEEP = 1000;
 
     private CopiesReader() {}
 
-    static CopyPolicy.Table read(YamlMap root) {
+    public static CopyPolicy.Table read(YamlMap root) {
         CopyPolicy general =
                 root.get("backups").map(node -> policy(node, CopyPolicy.NONE)).orElse(CopyPolicy.NONE);
         Map<String, CopyPolicy> clusters = new TreeMap<>();

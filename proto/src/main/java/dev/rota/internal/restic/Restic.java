@@ -13,9 +13,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -43,6 +45,8 @@ public final class Restic {
     private static final Duration UNLIMITED = Duration.ofDays(7);
     /** Another node may be pruning. */
     private static final Duration LOCK_PATIENCE = Duration.ofMinutes(30);
+
+    private static final Duration FOR_LOCKS = Duration.ofMinutes(1);
 
     private static final int EXIT_LOCKED = 11;
     private static final int MAX_ERRORS = 200;
@@ -75,6 +79,8 @@ public final class Restic {
                 .orElse(List.of("--no-cache"));
         environment.putAll(secrets.variables());
         environment.remove("RESTIC_REPOSITORY_FILE");
+        // It would hide the snapshots of other hosts.
+        environment.remove("RESTIC_HOST");
         String own = environment.computeIfAbsent("RESTIC_REPOSITORY", name -> repository);
         if (!USER_AND_PASSWORD
                 .matcher(own)
@@ -105,14 +111,10 @@ public final class Restic {
         return RotaCertificates.fingerprint(authorities).replace("sha256:", "").substring(0, 16);
     }
 
-    /** Rota's snapshots with this tag, newest first. */
-    public List<Snapshot> snapshots(String tag, String value, Duration limit) throws IOException, InterruptedException {
+    /** Rota's snapshots, newest first. */
+    public List<Snapshot> snapshots(Duration limit) throws IOException, InterruptedException {
         StringBuilder json = new StringBuilder();
-        run(
-                List.of("snapshots", "--no-lock", "--json", "--tag", TAG + "," + tag + "=" + value),
-                new File("/"),
-                limit,
-                json::append);
+        run(List.of("snapshots", "--no-lock", "--json", "--tag", TAG), new File("/"), limit, json::append);
         try {
             List<Snapshot> all = new ArrayList<>();
             JsonElement list = JsonParser.parseString(json.toString());
@@ -201,10 +203,36 @@ public final class Restic {
                     throw e;
                 }
                 TimeUnit.SECONDS.sleep(first ? 0 : 5);
-                // This removes only the locks of processes that have ended.
-                run(List.of("unlock"), directory, UNLIMITED, line -> {});
+                if (allLocksAreAbandoned()) {
+                    run(List.of("unlock"), directory, UNLIMITED, line -> {});
+                }
             }
         }
+    }
+
+    /** {@code restic unlock} takes no single lock, and also removes that of a running process which it may not signal, such as another user's. */
+    private boolean allLocksAreAbandoned() throws IOException, InterruptedException {
+        int uid = (int) Files.getAttribute(Path.of("/proc/self"), "unix:uid");
+        List<String> ids = lockIds();
+        for (String id : ids) {
+            StringBuilder json = new StringBuilder();
+            try {
+                run(List.of("cat", "--no-lock", "lock", id), new File("/"), FOR_LOCKS, json::append);
+            } catch (IOException releasedOrRenewed) {
+                return false;
+            }
+            if (!RepositoryLock.of(message(json.toString())).isAbandoned(LocalHost.name(), uid, Instant.now())) {
+                return false;
+            }
+        }
+        // Reading them takes seconds, in which a backup may have begun.
+        return !ids.isEmpty() && ids.containsAll(lockIds());
+    }
+
+    private List<String> lockIds() throws IOException, InterruptedException {
+        List<String> ids = new CopyOnWriteArrayList<>();
+        run(List.of("list", "--no-lock", "locks"), new File("/"), FOR_LOCKS, ids::add);
+        return ids;
     }
 
     private void run(List<String> arguments, File directory, Duration limit, Consumer<String> output)

@@ -3,7 +3,9 @@ package dev.rota.coordinator.app.recovery;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.coordinator.config.CoordinatorConfig;
+import dev.rota.coordinator.config.CopiesReader;
 import dev.rota.coordinator.config.MemberDirectory;
+import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.input.YamlFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,8 +21,15 @@ import java.util.TreeMap;
  * @param file the configuration file, absolute
  * @param peers the peer addresses of the other coordinators, by name
  * @param references the TLS files, recipes and secret files that it names
+ * @param copies the repositories of the nodes
  */
-record ConfigOutline(Path file, String name, Path data, SortedMap<String, String> peers, List<Reference> references) {
+record ConfigOutline(
+        Path file,
+        String name,
+        Path data,
+        SortedMap<String, String> peers,
+        List<Reference> references,
+        CopyPolicy.Table copies) {
     /** A named path; {@code relative} if it moves with the configuration file. */
     record Reference(String written, Path path, boolean relative) {}
 
@@ -48,8 +57,9 @@ record ConfigOutline(Path file, String name, Path data, SortedMap<String, String
                 .map(YamlNode::map)
                 .ifPresent(tls -> tls.keys().forEach(key -> references.add(reference(base, tls.require(key)))));
         collectSecrets(base, root, references);
+        CopyPolicy.Table copies = CopiesReader.read(map);
         root.problems().throwIfAny();
-        return new ConfigOutline(file, name, data, peers, List.copyOf(references));
+        return new ConfigOutline(file, name, data, peers, List.copyOf(references), copies);
     }
 
     /** This outline with the coordinators that a backup had learned. */
@@ -58,7 +68,7 @@ record ConfigOutline(Path file, String name, Path data, SortedMap<String, String
         learned.stream()
                 .filter(member -> !member.name().equals(name))
                 .forEach(member -> all.putIfAbsent(member.name(), member.peer().toString()));
-        return new ConfigOutline(file, name, data, all, references);
+        return new ConfigOutline(file, name, data, all, references, copies);
     }
 
     /** The directory against which relative paths are resolved. */

@@ -1,5 +1,9 @@
 package dev.rota.coordinator.app.recovery;
 
+import static dev.rota.internal.restic.SnapshotKind.COORDINATOR;
+
+import dev.rota.coordinator.domain.data.CopyPolicy;
+import dev.rota.enrollment.LocalHost;
 import dev.rota.internal.restic.Restic;
 import dev.rota.internal.restic.ResticSecrets;
 import dev.rota.internal.restic.Snapshot;
@@ -19,7 +23,6 @@ import picocli.CommandLine.Option;
 /** Copies a coordinator's backup to a restic repository, and fetches it from there. */
 final class RepositoryOptions {
     private static final String FILE = "coordinator.tar";
-    private static final String NAME = "coordinator";
     private static final Duration FOR_LISTS = Duration.ofMinutes(2);
 
     @Option(names = "--repository", paramLabel = "REPOSITORY", description = "A restic repository for the backup.")
@@ -36,20 +39,25 @@ final class RepositoryOptions {
     }
 
     /** Copies a verified backup, and forgets this coordinator's snapshots beyond the newest {@code keep}, unless that is 0. */
-    void copy(Backup backup, String installation, int keep, PrintWriter out) throws IOException, InterruptedException {
+    void copy(Backup backup, CopyPolicy.Table ofNodes, String installation, int keep, PrintWriter out)
+            throws IOException, InterruptedException {
         Restic restic = restic();
         String name = backup.manifest().coordinator();
-        List<Snapshot> earlier = snapshots(restic).stream()
-                .filter(snapshot -> snapshot.tag(NAME).equals(name)
+        List<Snapshot> all = restic.snapshots(FOR_LISTS);
+        new RepositoryUsers(repository, all, LocalHost.name())
+                .requireLocal(name, backup.state().state().inventory(), ofNodes);
+        List<Snapshot> earlier = all.stream()
+                .filter(snapshot -> COORDINATOR.matches(snapshot)
+                        && COORDINATOR.owner(snapshot).equals(name)
                         && snapshot.tag(Restic.INSTALLATION).equals(installation))
                 .toList();
+        Map<String, String> tags = new LinkedHashMap<>(COORDINATOR.tags(name));
+        tags.put(Restic.INSTALLATION, installation);
         Path directory =
                 Files.createTempDirectory(backup.file().toAbsolutePath().resolveSibling(""), ".rota-copy");
         try {
             Files.createLink(directory.resolve(FILE), backup.file());
-            String id = restic.backup(
-                            directory, Map.of("kind", NAME, NAME, name, Restic.INSTALLATION, installation), bytes -> {})
-                    .id();
+            String id = restic.backup(directory, tags, bytes -> {}).id();
             out.println("Copied it to " + repository + " as snapshot " + Snapshot.shortId(id) + ".");
         } finally {
             Files.deleteIfExists(directory.resolve(FILE));
@@ -68,12 +76,13 @@ final class RepositoryOptions {
     Path fetch(Optional<String> named, Path directory, PrintWriter out) throws IOException, InterruptedException {
         Restic restic = restic();
         Map<String, Snapshot> newest = new LinkedHashMap<>();
-        snapshots(restic).stream()
+        restic.snapshots(FOR_LISTS).stream()
+                .filter(COORDINATOR::matches)
                 .filter(snapshot -> named.map(name -> Snapshot.isNamedBy(snapshot.id(), name)
-                                || snapshot.tag(NAME).equals(name))
+                                || COORDINATOR.owner(snapshot).equals(name))
                         .orElse(true))
                 .forEach(snapshot ->
-                        newest.putIfAbsent(snapshot.tag(Restic.INSTALLATION) + snapshot.tag(NAME), snapshot));
+                        newest.putIfAbsent(snapshot.tag(Restic.INSTALLATION) + COORDINATOR.owner(snapshot), snapshot));
         if (newest.size() != 1) {
             throw new IOException(
                     newest.isEmpty()
@@ -90,12 +99,8 @@ final class RepositoryOptions {
     }
 
     private static String describe(Snapshot snapshot) {
-        return Snapshot.shortId(snapshot.id()) + " (" + snapshot.tag(NAME) + " on " + snapshot.host() + ", "
+        return Snapshot.shortId(snapshot.id()) + " (" + COORDINATOR.owner(snapshot) + " on " + snapshot.host() + ", "
                 + snapshot.time().truncatedTo(ChronoUnit.SECONDS) + ")";
-    }
-
-    private static List<Snapshot> snapshots(Restic restic) throws IOException, InterruptedException {
-        return restic.snapshots("kind", NAME, FOR_LISTS);
     }
 
     private Restic restic() throws IOException {

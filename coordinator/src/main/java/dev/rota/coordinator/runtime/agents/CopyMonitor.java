@@ -125,7 +125,7 @@ public final class CopyMonitor {
         } else if (!list.getRepositoryProblem().isEmpty()) {
             problem = node + " cannot read its repository: " + list.getRepositoryProblem();
         } else if (!list.getCopyFailure().isEmpty()) {
-            problem = "the latest backup of " + node + " was not copied off the host: " + list.getCopyFailure();
+            problem = "copying the backups of " + node + " off the host fails: " + list.getCopyFailure();
         } else if (newest.isEmpty()) {
             problem = node + " has no copy of a backup in " + policy.repository();
         } else if (newest.get().plus(policy.maxAge()).isBefore(clock.now())) {
