@@ -83,7 +83,7 @@ public final class CalendarService {
     /** Removes a window that no rollout or run needs. */
     public CompletableFuture<dev.rota.wire.operator.v1.Window> removeWindow(
             Identity caller, RemoveFromCalendarRequest q) {
-        return gate.call(caller, Role.OPERATOR, rights -> rights.windowName(q.getName()), by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.removeWindow(q), by -> {
             requestId(q.getRequestId());
             String name = CalendarRequests.name("window", q.getName());
             return gate.respond(
@@ -113,7 +113,7 @@ public final class CalendarService {
     }
 
     public CompletableFuture<Freeze> removeFreeze(Identity caller, RemoveFromCalendarRequest q) {
-        return gate.call(caller, Role.OPERATOR, rights -> rights.freezeName(q.getName()), by -> {
+        return gate.call(caller, Role.OPERATOR, rights -> rights.removeFreeze(q), by -> {
             requestId(q.getRequestId());
             String name = CalendarRequests.name("freeze", q.getName());
             return gate.respond(

@@ -3,7 +3,9 @@ package dev.rota.coordinator.app;
 import static dev.rota.coordinator.app.RoleTable.name;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import com.google.common.collect.Maps;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.rota.contract.Digest;
@@ -22,6 +24,10 @@ import dev.rota.coordinator.runtime.approval.ApprovalCommands;
 import dev.rota.coordinator.runtime.audit.AuditRecorder;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.review.ReviewCommands;
+import dev.rota.coordinator.runtime.script.RunAdmission;
+import dev.rota.coordinator.runtime.script.StandingScripts;
+import dev.rota.coordinator.script.Script;
+import dev.rota.coordinator.script.StandingScript;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.RoleGrant;
 import dev.rota.coordinator.service.OperatorApi;
@@ -33,6 +39,7 @@ import dev.rota.coordinator.service.audit.AuditTrail;
 import dev.rota.coordinator.service.console.ConsoleQueries;
 import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
+import dev.rota.coordinator.service.request.ScriptRequests;
 import dev.rota.coordinator.service.review.ReviewService;
 import dev.rota.coordinator.web.ConsoleHandler;
 import dev.rota.coordinator.web.ConsoleServices;
@@ -42,6 +49,7 @@ import dev.rota.wire.operator.v1.AddFreezeRequest;
 import dev.rota.wire.operator.v1.AddWindowRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
+import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
 import dev.rota.wire.operator.v1.RunScriptRequest;
 import io.grpc.Context;
 import io.grpc.Contexts;
@@ -284,6 +292,70 @@ final class ClusterRightsTest {
                     .as(subject)
                     .isTrue();
         }
+    }
+
+    @Test
+    void anotherClustersWindowOrFreezeIsLikeOneThatDoesNotExist() {
+        caller = OTHER;
+        String script = "{name: 'new' repeat: true in_window: 'NAME' steps {run {command: 'c' cluster: 'wiki'}}}";
+        Map<MethodDescriptor<?, ?>, Map<String, String>> requests = Map.of(
+                OperatorGrpc.getCreatePlanMethod(),
+                        Map.of("cluster", "'wiki'", "restart", "true", "in_window", "'NAME'"),
+                OperatorGrpc.getRunScriptMethod(), Map.of("script", script),
+                OperatorGrpc.getPreviewWindowsMethod(), Map.of("name", "'NAME'"),
+                OperatorGrpc.getRemoveWindowMethod(), Map.of("name", "'NAME'"),
+                OperatorGrpc.getRemoveFreezeMethod(), Map.of("name", "'NAME'"));
+
+        requests.forEach((method, request) -> {
+            RoleTable.Outcome missing = RoleTable.call(channel, method, naming("typo", request));
+            RoleTable.Outcome foreign = RoleTable.call(channel, method, naming("chat-only", request));
+            assertThat(missing.status().getDescription())
+                    .as(name(method))
+                    .contains("typo")
+                    .doesNotContain("chat");
+            assertThat(foreign.status().toString().replace("chat-only", "typo"))
+                    .isEqualTo(missing.status().toString());
+        });
+    }
+
+    private static Map<String, String> naming(String name, Map<String, String> request) {
+        return Maps.transformValues(request, value -> value.replace("NAME", name));
+    }
+
+    @Test
+    void aLimitedOperatorCanRepeatARemoval() throws IOException {
+        caller = OWNER;
+        var api = OperatorGrpc.newBlockingStub(channel);
+        RemoveFromCalendarRequest removal = parse(RemoveFromCalendarRequest.class, "name: 'chat-only'");
+
+        assertThat(api.removeFreeze(removal).getName()).isEqualTo("chat-only");
+        assertThat(api.removeFreeze(removal).getName()).isEqualTo("chat-only");
+    }
+
+    @Test
+    void aStoredScriptNeitherRunsInAnotherClustersWindowNorKeepsIt() throws IOException {
+        var api = OperatorGrpc.newBlockingStub(channel);
+        RunScriptRequest request = parse(
+                RunScriptRequest.class,
+                "script {name: 'guest' repeat: true in_window: 'chat-only' steps {run {command: 'c' cluster: 'wiki'}}}");
+        assertThat(api.runScript(request).getProblemsList())
+                .anyMatch(p -> p.getCode().equals("WINDOW_SCOPE"));
+        Coordinator c = shop.coordinator();
+        StandingScripts scripts = new StandingScripts(c.stateReader(), c.config(), c.proposer(), c.clock());
+        Script script = assertDoesNotThrow(() -> ScriptRequests.read(request.getScript()))
+                .script();
+        // Version 1.3 has accepted it.
+        StandingScript stored = scripts.submit("stored", script, "ops").join();
+        scripts.remove("removed", "chat-only").join();
+
+        assertThat(scripts.obstacle(stored).orElseThrow()).contains("limited to other clusters");
+        assertThat(RunAdmission.admission(c.state().calendar(), script, shop.now())
+                        .code())
+                .isEqualTo("NO_WINDOW");
+        caller = OWNER;
+        assertThat(api.removeWindow(parse(RemoveFromCalendarRequest.class, "name: 'chat-only'"))
+                        .getName())
+                .isEqualTo("chat-only");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.rota.coordinator.domain.calendar;
 import dev.rota.contract.OperationKind;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
@@ -23,6 +24,11 @@ public record Scope(SortedSet<String> clusters, SortedSet<String> operations, Se
         clusters = Collections.unmodifiableSortedSet(new TreeSet<>(clusters));
         operations = Collections.unmodifiableSortedSet(new TreeSet<>(operations));
         modes = modes.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(modes));
+    }
+
+    /** Whether it is limited to other clusters than these. No clusters stand for the whole installation. */
+    public boolean excludes(Collection<String> others) {
+        return !clusters.isEmpty() && !others.isEmpty() && Collections.disjoint(clusters, others);
     }
 
     public boolean covers(Plan plan) {

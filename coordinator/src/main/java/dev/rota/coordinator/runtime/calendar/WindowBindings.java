@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.calendar;
 
+import com.google.common.collect.Maps;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.calendar.Openings;
@@ -21,7 +22,9 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Validates a plan's maintenance window before the plan is saved or applied. */
 public final class WindowBindings {
@@ -34,8 +37,9 @@ public final class WindowBindings {
         this.revisions = revisions;
     }
 
-    /** Checks that the named window exists. Its scope is checked once there is a plan. */
-    public static void known(Calendar calendar, Optional<WindowBinding> binding) throws Refusal {
+    /** Checks that the named window exists. Its scope is checked once there is a plan. The refusal names only the windows of these clusters. */
+    public static void known(Calendar calendar, Optional<WindowBinding> binding, Collection<String> clusters)
+            throws Refusal {
         if (binding.isEmpty()) {
             return;
         }
@@ -45,14 +49,17 @@ public final class WindowBindings {
                     Kind.NOT_FOUND, RefusalCode.NO_WINDOW, "no window exists; create one with 'rota windows add'");
         }
         if (!name.isEmpty() && !calendar.windows().containsKey(name)) {
-            throw CalendarChanges.noWindow(name, calendar);
+            throw CalendarChanges.noWindow(
+                    name,
+                    calendar.withWindows(new TreeMap<>(Maps.filterValues(
+                            calendar.windows(), w -> !w.scope().excludes(clusters)))));
         }
     }
 
     /** Checks that the plan's window exists, covers the plan and can open. */
     public static void usable(Calendar calendar, Plan plan) throws Refusal {
         Optional<WindowBinding> binding = plan.options().binding();
-        known(calendar, binding);
+        known(calendar, binding, List.of(plan.cluster()));
         if (binding.isEmpty()) {
             return;
         }
@@ -89,7 +96,7 @@ public final class WindowBindings {
 
     private static String others(Scope scope, Plan plan) {
         if (!scope.clusters().isEmpty() && !scope.clusters().contains(plan.cluster())) {
-            return list("cluster", scope.clusters());
+            return "other clusters";
         }
         return !scope.operations().isEmpty()
                         && !scope.operations().contains(plan.operation().label())

@@ -8,6 +8,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.StandingScript;
 import java.util.List;
 import java.util.Optional;
@@ -56,14 +57,14 @@ final class WindowUsage {
                     + " --replace)");
         }
         Optional<Run> run = state.runs().unfinished().stream()
-                .filter(r -> r.script().window().equals(name) && !after.containsKey(name))
+                .filter(r -> loses(r.script()))
                 .findFirst();
         if (run.isPresent()) {
             throw refusal("script run " + run.get().id() + " has steps left in window " + name
                     + "; abort it first, or replace the window (rota windows add " + name + " --replace)");
         }
         for (StandingScript standing : state.runs().standing().values()) {
-            if (standing.script().window().equals(name) && !after.containsKey(name)) {
+            if (loses(standing.script())) {
                 throw refusal("standing script " + standing.name() + " runs in window " + name
                         + "; remove it first (rota run remove " + standing.name()
                         + "), or replace the window (rota windows add " + name + " --replace)");
@@ -83,6 +84,15 @@ final class WindowUsage {
                     + " can still be applied and would be left without a window; use --force to remove window " + name
                     + " anyway");
         }
+    }
+
+    private boolean loses(Script script) {
+        return script.window().equals(name) && has(script, state.calendar().windows()) && !has(script, after);
+    }
+
+    private static boolean has(Script script, SortedMap<String, Window> windows) {
+        Window window = windows.get(script.window());
+        return window != null && !window.scope().excludes(script.clusters());
     }
 
     private boolean loses(Plan plan) {

@@ -123,7 +123,7 @@ public final class PlanCreation {
     public CompletableFuture<Plan> plan(String requestId, PlanRequest request, String by) {
         return proposer.prepare(() -> repeated(requestId), () -> {
             Inventory.Cluster cluster = config.cluster(request.cluster());
-            WindowBindings.known(state.get().calendar(), request.options().binding());
+            WindowBindings.known(state.get().calendar(), request.options().binding(), List.of(cluster.name()));
             if (!request.dryRun()) {
                 preconditions.notBusy(request);
             }
@@ -147,7 +147,7 @@ public final class PlanCreation {
     /** Plans from a survey, without storing the plan or asking the agents. That is not enough for a patch or a reload. */
     public Plan preview(PlanRequest request, ClusterObserver.Report seen, String by) throws Refusal {
         Inventory.Cluster cluster = config.cluster(request.cluster());
-        WindowBindings.known(state.get().calendar(), request.options().binding());
+        WindowBindings.known(state.get().calendar(), request.options().binding(), List.of(cluster.name()));
         var kind = planners.apply(revisions.system(cluster.nodeNames()))
                 .prepare(
                         state.get(),

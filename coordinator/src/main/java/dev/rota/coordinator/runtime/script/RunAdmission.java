@@ -30,6 +30,10 @@ public final class RunAdmission {
             return CalendarAdmission.closed(
                     CalendarAdmission.ALL_HELD, calendar.globalPause().get().sentence(), Optional.empty());
         }
+        Optional<String> foreign = foreignWindow(calendar, script);
+        if (foreign.isPresent()) {
+            return CalendarAdmission.closed(CalendarAdmission.NO_WINDOW, foreign.get(), Optional.empty());
+        }
         List<Window> windows = windows(calendar, script);
         if (windows.isEmpty() && !script.window().isEmpty()) {
             return CalendarAdmission.closed(CalendarAdmission.NO_WINDOW, missing(script), Optional.empty());
@@ -65,6 +69,14 @@ public final class RunAdmission {
                                 ? "window " + names + " is closed"
                                 : "none of the windows " + names + " is open",
                         Optional.of(next.get().from()));
+    }
+
+    /** Says so if the script names a window that is for none of its clusters. */
+    static Optional<String> foreignWindow(Calendar calendar, Script script) {
+        return Optional.ofNullable(calendar.windows().get(script.window()))
+                .filter(window -> window.scope().excludes(script.clusters()))
+                .map(window -> "window " + window.name() + " is limited to other clusters; give the script one for "
+                        + String.join(" or ", script.clusters()));
     }
 
     private static List<Window> windows(Calendar calendar, Script script) {

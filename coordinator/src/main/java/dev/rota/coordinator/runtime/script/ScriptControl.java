@@ -114,14 +114,19 @@ public final class ScriptControl {
         return inspector.inspect(steps, fetches, by);
     }
 
-    /** Checks that the script's window exists. Its scope is checked with the plans. */
+    /** Checks that the script's window exists, and is for one of its clusters. The rest of its scope is checked with the plans. */
     public void knownWindow(Script script) throws Refusal {
         String window = script.window();
         if (!window.isEmpty()) {
             String name = window.equals(Script.ANY_WINDOW) ? "" : window;
             WindowBindings.known(
                     state.get().calendar(),
-                    Optional.of(new WindowBinding(name, WindowBinding.AtClose.FINISH, new TreeMap<>())));
+                    Optional.of(new WindowBinding(name, WindowBinding.AtClose.FINISH, new TreeMap<>())),
+                    script.clusters());
+        }
+        Optional<String> foreign = RunAdmission.foreignWindow(state.get().calendar(), script);
+        if (foreign.isPresent()) {
+            throw new Refusal(Kind.REFUSED, RefusalCode.WINDOW_SCOPE, foreign.get());
         }
     }
 

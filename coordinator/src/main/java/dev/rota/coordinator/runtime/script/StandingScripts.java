@@ -144,6 +144,7 @@ public final class StandingScripts {
                         .findFirst()
                         .map(cluster -> "cluster " + cluster
                                 + " requires approval, so a script cannot change it; replace or remove the script"))
+                .or(() -> RunAdmission.foreignWindow(state.get().calendar(), standing.script()))
                 .or(() -> lackOfOpenings(standing))
                 .or(() -> state.get()
                         .runs()

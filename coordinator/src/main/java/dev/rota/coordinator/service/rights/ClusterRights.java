@@ -8,6 +8,7 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.runtime.calendar.CalendarChanges;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
@@ -19,7 +20,9 @@ import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.StandingScript;
 import dev.rota.coordinator.script.Task;
 import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.service.request.CalendarRequests;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +173,7 @@ public final class ClusterRights {
                 readRollout(rollout);
             }
         }
+        usedWindow(q.getInWindow());
         if (q.hasPatch()) {
             require(hasAll(onHostsOf(q.getCluster())), "other clusters share these hosts");
         }
@@ -214,6 +218,7 @@ public final class ClusterRights {
         }
         require(affected(script).stream().allMatch(this::has), "the script patches hosts that other clusters share");
         require(!complete || !script.clusters().isEmpty(), "the script works on none of them");
+        usedWindow(script.window());
         for (Script.Step step : script.allSteps()) {
             Optional<Inventory.Cluster> fetching =
                     step.operation().filter(Task.Operation::toLatest).flatMap(o -> inventory.cluster(o.cluster()));
@@ -271,6 +276,30 @@ public final class ClusterRights {
 
     public void calendarEntry(Collection<String> clusters) throws Refusal {
         require(hasAll(clusters), "must limit a window or freeze to those with --cluster");
+    }
+
+    /** Another cluster's window is refused like one that does not exist. */
+    private void usedWindow(String name) throws Refusal {
+        Calendar calendar = visible(state.get().calendar());
+        boolean named = !name.isEmpty() && !name.equals(Script.ANY_WINDOW);
+        if (named && !calendar.windows().containsKey(name)) {
+            throw CalendarChanges.noWindow(CalendarRequests.name("window", name), calendar);
+        }
+    }
+
+    public void removeWindow(RemoveFromCalendarRequest q) throws Refusal {
+        requireKnown(visible(state.get().calendar()).windows().containsKey(q.getName()) || isRepeated(q), q.getName());
+        windowName(q.getName());
+    }
+
+    public void removeFreeze(RemoveFromCalendarRequest q) throws Refusal {
+        requireKnown(visible(state.get().calendar()).freezes().containsKey(q.getName()) || isRepeated(q), q.getName());
+        freezeName(q.getName());
+    }
+
+    /** A client repeats a removal whose answer was lost. */
+    private boolean isRepeated(RemoveFromCalendarRequest q) {
+        return q.getName().equals(state.get().requests().get(q.getRequestId()));
     }
 
     /** For replacing or removing the window of that name, if there is one. */
