@@ -9,6 +9,7 @@ import dev.rota.coordinator.ledger.MixedVersions;
 import dev.rota.coordinator.rollout.engine.BudgetRules;
 import dev.rota.coordinator.rollout.engine.CanaryPause;
 import dev.rota.coordinator.rollout.engine.Compensations;
+import dev.rota.coordinator.rollout.engine.EarlyAbort;
 import dev.rota.coordinator.rollout.engine.GateStrategy;
 import dev.rota.coordinator.rollout.engine.NodeRollbackSteps;
 import dev.rota.coordinator.rollout.engine.ParallelTurnRules;
@@ -312,7 +313,12 @@ public record WaitExplanation(
     }
 
     private static Answer abort(RolloutState s, String effect) {
-        return ControlCommand.ABORT.answer(s, effect);
+        return ControlCommand.ABORT.answer(
+                s,
+                EarlyAbort.returnsService(s)
+                        ? "return the nodes to service with " + s.hop().from()
+                                + " and end the rollout; nothing is installed"
+                        : effect);
     }
 
     /** Names the manual steps that await confirmation. */

@@ -262,7 +262,8 @@ public abstract class Site {
         return chaos;
     }
 
-    BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger() {
+    /** What makes states of entries. A subclass may plant mistakes there. */
+    protected BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger() {
         return CoordinatorStateMachine::apply;
     }
 

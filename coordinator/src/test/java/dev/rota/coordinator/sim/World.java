@@ -304,7 +304,7 @@ final class World extends Site {
     }
 
     @Override
-    BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger() {
+    protected BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger() {
         return ledger;
     }
 

@@ -75,7 +75,8 @@ public final class ControlCommands {
             name = "abort",
             header = "Abort a rollout.",
             description =
-                    "End a rollout without starting another node's turn. Finished nodes stay upgraded. If a host has"
+                    "End a rollout without starting another node's turn. Finished nodes stay upgraded. A full stop that"
+                            + " has installed nothing yet returns the old release to service. If a host has"
                             + " died in the middle of a step, --force ends the rollout at once.",
             footer = {"  rota rollouts abort chat", "  rota rollouts abort chat --force --reason 'n2 has died'"})
     public static final class Abort extends Sender {

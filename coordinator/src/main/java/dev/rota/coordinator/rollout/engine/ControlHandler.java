@@ -169,10 +169,11 @@ final class ControlHandler {
         if (s.status() instanceof Running || (s.status() instanceof Stopping st && !st.abort())) {
             return new Accepted(s.with(new Stopping(true, e.by(), e.at())));
         }
-        if (BudgetRules.anyContinues(s)) {
+        boolean waits = s.status().waitsSince().isPresent();
+        if (BudgetRules.anyContinues(s) || (waits && EarlyAbort.returnsService(s))) {
             return new Accepted(s.with(new Stopping(true, e.by(), e.at())));
         }
-        return s.status().waitsSince().isPresent()
+        return waits
                 ? new Accepted(StepScheduler.abort(s, e.by(), e.at()))
                 : new Rejected(
                         RefusalCode.NOT_NOW,

@@ -1,19 +1,26 @@
 package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.turn.OldRelease;
+import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
-/** Lets an abort that comes during a backup take effect before the installation, instead of after it. */
-final class EarlyAbort {
+/** Lets an abort take effect before the installation, instead of after it. A full stop then starts the {@link OldRelease} again. */
+public final class EarlyAbort {
     private EarlyAbort() {}
+
+    /** Whether an abort would now return the nodes that the rollout has taken out, with the release that they had. */
+    public static boolean returnsService(RolloutState s) {
+        return possible(s) && s.nodes().keySet().stream().anyMatch(node -> s.changed(node) && OldRelease.ranOn(s, node));
+    }
 
     /** Whether the turn began with a backup and has done nothing else, so that the rollout is still at the turn's safe point. */
     static boolean onlyBackedUp(RolloutState s) {
@@ -24,32 +31,48 @@ final class EarlyAbort {
                 && s.batchNodes().noneMatch(node -> s.changed(node) || s.begun(node, Phase.BEFORE_TURN));
     }
 
-    /** Whether the only node was stopped for an upgrade and can simply be started again. Several nodes may need an order of starting. */
-    static boolean canStartAgain(RolloutState s, String node) {
-        boolean singleServer =
-                s.hop().mode() == Mode.FULL_STOP && s.plan().members().size() == 1;
-        boolean unchanged = Stream.of(Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.LEAVE, Phase.WHILE_STOPPED)
-                .noneMatch(phase -> s.begun(node, phase));
-        return requested(s) && singleServer && unchanged && s.plan().operation() instanceof Operation.Upgrade;
+    /** Whether a pending abort has nodes to turn back. It needs no answer to a hold, because the failed step is given up. */
+    static boolean due(RolloutState s) {
+        return requested(s) && possible(s);
     }
 
-    /** Rolls back the turn of a single server whose next step would install the release. */
-    static RolloutState beforeInstall(RolloutState s, Instant now) {
-        String node = s.plan().members().get(0).node();
-        if (!s.rollbacks().isEmpty() || !canStartAgain(s, node) || !(s.node(node) instanceof NodeState.Ready ready)) {
-            return s;
+    private static boolean possible(RolloutState s) {
+        Optional<Plan.Batch> batch = s.currentBatch().filter(current -> !current.undoes());
+        if (batch.isEmpty() || !OldRelease.intact(s)) {
+            return false;
         }
-        boolean installsNext = ready.step() < s.lane(node).size()
-                && s.lane(node).get(ready.step()).phase() == Phase.INSTALL;
-        if (!installsNext || NodeRollbackSteps.obstacle(s, node).isPresent()) {
-            return s;
+        boolean pastSafePoint =
+                !batch.get().safePoint() || s.nodes().keySet().stream().anyMatch(s::changed);
+        boolean goesForward = s.rollbacks().isEmpty() || s.batchNodes().anyMatch(node -> goesForward(s, node));
+        boolean unsafeToStart = OutsideChanges.outdatedPlan(s)
+                || (s.status() instanceof RolloutStatus.Held hold && hold.is(HoldCode.SAFETY_RULE));
+        return pastSafePoint && goesForward && !unsafeToStart;
+    }
+
+    private static boolean goesForward(RolloutState s, String node) {
+        return !s.rollbacks().containsKey(node) && !(s.node(node) instanceof NodeState.Waiting);
+    }
+
+    /** Replaces the lane of every node that has no step in progress by the steps that return it. */
+    static RolloutState turnBack(RolloutState state, Instant now) {
+        String by = state.status().asked().orElseThrow().by();
+        RolloutState s = state;
+        for (String node : state.nodes().keySet()) {
+            if (state.rollbacks().containsKey(node) || state.node(node) instanceof NodeState.Working) {
+                continue;
+            }
+            List<Plan.PlannedStep> steps =
+                    OldRelease.ranOn(state, node) ? NodeRollbackSteps.steps(state, node) : List.of();
+            s = steps.isEmpty()
+                    ? s.with(node, new NodeState.Waiting())
+                    : s.turned(node, new NodeRollback(by, now, "aborted before the installation", false, steps))
+                            .with(s.facts().rollbackStarted(node))
+                            .with(node, new NodeState.Ready(0));
         }
-        NodeState.Stuck at = new NodeState.Stuck(ready.step(), Phase.INSTALL, 0, Optional.empty());
-        return FailureHandler.startRollback(
-                s, node, at, s.status().asked().orElseThrow().by(), "aborted before the installation", false, now);
+        return s;
     }
 
     private static boolean requested(RolloutState s) {
-        return s.status() instanceof RolloutStatus.Stopping stopping && stopping.abort();
+        return s.status().asked().filter(RolloutStatus.Stopping::abort).isPresent();
     }
 }

@@ -26,6 +26,7 @@ import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.turn.ClientAccess;
+import dev.rota.coordinator.rollout.turn.OldRelease;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -294,8 +295,8 @@ final class HealthGate {
                 .filter(n -> !n.equals(node) && !elsewhere.contains(n) && !view.containsKey(n) && !excused(n))
                 .forEach(this::silent);
         SortedSet<String> optional = new TreeSet<>(elsewhere);
-        if (plan.operation().onlyCompensates()) {
-            // A leave or stop that awaits a later repair may have failed, or been undone manually.
+        if (plan.operation().onlyCompensates() || OldRelease.returning(state)) {
+            // A leave or stop that is still to be undone may have failed, or been undone manually.
             optional.addAll(state.facts().left());
             optional.addAll(state.facts().down());
             optional.remove(node);
@@ -392,7 +393,8 @@ final class HealthGate {
                 && QuorumRules.apply(state, node)
                 && state.node(node) instanceof Gating g
                 && g.purpose() == GatePurpose.VERIFY;
-        if (state.passedOver(n) || plan.operation().onlyCompensates() || restoresMember) {
+        boolean returnsAfterAbort = known && OldRelease.returning(state);
+        if (state.passedOver(n) || plan.operation().onlyCompensates() || restoresMember || returnsAfterAbort) {
             return !healthy(n);
         }
         return known

@@ -119,7 +119,6 @@ public final class NodeRollbackSteps {
         if (hop.mode() != Mode.SOFT
                 && !restoresComposeService()
                 && !onlyStoppedForBackup()
-                && !EarlyAbort.canStartAgain(state, node)
                 && state.plan().reconfiguration().isEmpty()) {
             return Optional.of("a single node cannot be rolled back in a full stop");
         }

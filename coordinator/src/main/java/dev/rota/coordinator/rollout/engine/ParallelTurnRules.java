@@ -14,6 +14,7 @@ import dev.rota.coordinator.rollout.state.NodeState.Working;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.OldRelease;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -52,6 +53,9 @@ public final class ParallelTurnRules {
     /** The node that this one waits for before it may begin its next step. */
     public static Optional<String> blocker(RolloutState s, String node, Ready ready) {
         List<PlannedStep> lane = s.lane(node);
+        if (ready.step() < lane.size() && !lane.get(ready.step()).undo() && OldRelease.returning(s)) {
+            return OldRelease.awaited(s, node);
+        }
         if (!several(s) || ready.step() >= lane.size()) {
             return Optional.empty();
         }

@@ -22,6 +22,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.Skip;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.OldRelease;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -260,8 +261,11 @@ public final class SafetyRules {
                 .filter(n -> !before.rollbacks().containsKey(n));
     }
 
-    /** A node rolls back only if it has no rollback obstacle. */
+    /** A node rolls back only if it has no rollback obstacle, or if nothing was installed on any node. */
     private static Optional<Violation> backOnlyWhereAsked(RolloutState before, RolloutState after) {
+        if (OldRelease.returning(after)) {
+            return Optional.empty();
+        }
         RolloutState asked = before;
         for (Map.Entry<String, NodeRollback> e : after.rollbacks().entrySet()) {
             asked = asked.turned(e.getKey(), e.getValue());
@@ -350,8 +354,7 @@ public final class SafetyRules {
         }
         boolean continues = after.currentBatch().filter(Plan.Batch::undoes).isEmpty();
         // An abort before the installation rolls the node back as soon as that batch is reached.
-        boolean abortedOnArrival = before.rollbacks().isEmpty()
-                && after.rollbacks().keySet().stream().allMatch(node -> EarlyAbort.canStartAgain(after, node));
+        boolean abortedOnArrival = before.rollbacks().isEmpty() && OldRelease.returning(after);
         if (after.batch() > before.batch() && !after.rollbacks().isEmpty() && continues && !abortedOnArrival) {
             return broken(15, after, "the rollout would continue although a node was rolled back");
         }

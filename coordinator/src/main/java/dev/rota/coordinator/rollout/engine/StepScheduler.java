@@ -16,6 +16,7 @@ import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.turn.OldRelease;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import dev.rota.coordinator.rollout.turn.Waits;
@@ -35,6 +36,9 @@ final class StepScheduler {
     static RolloutState advance(RolloutState state, Instant now) {
         RolloutState s = ParallelTurnRules.afterFailure(
                 CalendarGate.keepInService(WindowCloseRules.endTurns(state, now), now), now);
+        if (EarlyAbort.due(s)) {
+            s = s.with(s.status().continues());
+        }
         if (s.status() instanceof RolloutStatus.Held) {
             return held(s, now);
         }
@@ -47,8 +51,12 @@ final class StepScheduler {
             s = s.with(new RolloutStatus.Running());
         }
         while (mayStart(s.status())) {
+            boolean turnsBack = EarlyAbort.due(s);
+            if (turnsBack) {
+                s = EarlyAbort.turnBack(s, now);
+            }
             List<String> open = s.unconfirmed().stream().map(ManualStep::id).toList();
-            if (!open.isEmpty() && !undoing(s)) {
+            if (!open.isEmpty() && !undoing(s) && !turnsBack && !OldRelease.returning(s)) {
                 return s.with(
                         new RolloutStatus.Unconfirmed(open, now, s.status().asked()));
             }
@@ -61,14 +69,14 @@ final class StepScheduler {
                 s = CalendarGate.wait(s, bar.get(), now);
                 continue;
             }
-            if (EarlyAbort.onlyBackedUp(s)) {
+            if (EarlyAbort.onlyBackedUp(s) || (turnsBack && s.rollbacks().isEmpty())) {
                 if (s.nodes().values().stream().anyMatch(NodeState.Working.class::isInstance)) {
                     return s;
                 }
                 s = abort(s, s.status().asked().orElseThrow().by(), now);
                 continue;
             }
-            s = startReady(EarlyAbort.beforeInstall(s, now), batch.get(), now);
+            s = startReady(s, batch.get(), now);
             if (s.status() instanceof RolloutStatus.Held) {
                 return held(ParallelTurnRules.afterFailure(s, now), now);
             }
@@ -212,8 +220,7 @@ final class StepScheduler {
         boolean done = s.rollbacks().keySet().stream().allMatch(s.facts()::serving)
                 && NodeRollbackSteps.next(s).isEmpty();
         // A release that was never installed has not failed.
-        boolean onlyStartedAgain = s.rollbacks().keySet().stream().allMatch(node -> EarlyAbort.canStartAgain(s, node));
-        if ((!done || onlyStartedAgain) && s.status() instanceof RolloutStatus.Stopping st && st.abort()) {
+        if ((!done || OldRelease.returning(s)) && s.status() instanceof RolloutStatus.Stopping st && st.abort()) {
             return new RolloutStatus.Aborted(st.by(), now);
         }
         return new RolloutStatus.RolledBack(first.by(), now, all);

@@ -60,7 +60,8 @@ public final class Waits {
 
     /** Whether an abort is pending and the node's step has had twice its estimate. A wait in {@code install} may be for a reboot. */
     public static boolean endsStep(RolloutState s, StepKey key, Instant now) {
-        if (abort(s).isEmpty()) {
+        boolean isWorkOfTheAbort = s.rollbacks().containsKey(key.node()) && OldRelease.returning(s);
+        if (abort(s).isEmpty() || isWorkOfTheAbort) {
             return false;
         }
         if (!(s.nodes().get(key.node()) instanceof NodeState.Working w) || w.phase() != key.phase()) {
@@ -74,7 +75,7 @@ public final class Waits {
     }
 
     public static boolean endsGate(RolloutState s, Instant failingSince, Instant now) {
-        return abort(s).isPresent() && !now.isBefore(failingSince.plus(LONG));
+        return abort(s).isPresent() && !OldRelease.returning(s) && !now.isBefore(failingSince.plus(LONG));
     }
 
     private static Optional<Plan.PlannedStep> step(RolloutState s, String node, int index) {

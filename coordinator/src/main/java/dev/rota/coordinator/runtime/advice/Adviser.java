@@ -90,9 +90,9 @@ public record Adviser(SituationReader situations, RemedyCheck check) {
                 || remedy.type() == RemedyType.LAST_GOOD;
     }
 
-    /** No new plan is drafted while a rollout is changing the nodes. */
+    /** No new plan is drafted while a rollout is changing the nodes, or if its abort would. */
     private List<Remedy> drafts(Situation s) {
-        if (!s.standsStill()) {
+        if (!s.standsStill() || s.abortReturnsService()) {
             return ControlRemedies.drafts(s);
         }
         RepairRemedies repairs = new RepairRemedies(s, check.plans().planner().defaults(s.name()));
@@ -114,7 +114,7 @@ public record Adviser(SituationReader situations, RemedyCheck check) {
             offered.add(leavesReleasesMixed(s, remedy, rollbacks) ? judged.withPartial(true) : judged);
         }
         boolean needsNewPlan =
-                s.standsStill() && RemedyFilter.continuation(checked).isEmpty();
+                s.standsStill() && !s.abortReturnsService() && RemedyFilter.continuation(checked).isEmpty();
         List<Remedy> finish = needsNewPlan
                 ? new FinishSearch(s, check.plans()).find().stream().toList()
                 : List.of();

@@ -229,6 +229,7 @@ final class Commands {
                         && (!r.hop().to().equals(r.plan().to())
                                 || r.plan().operation().kind() == OperationKind.FINALIZE))
                 .isPresent();
+        world.oracle().controlled(control == RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT);
         Rollout answer = client.call(
                 control.name(),
                 (s, id) -> s.api().rollouts().control(ADMIN, q.setRequestId(id).build()));

@@ -8,6 +8,9 @@ import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.review.ReviewRule;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
@@ -33,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -71,6 +75,7 @@ final class OperatorWorld extends Site {
     private boolean alwaysReview;
     private boolean rehearsal;
     private String rehearsals = "pass";
+    private BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger = CoordinatorStateMachine::apply;
 
     OperatorWorld(long seed, Set<Trait> traits) {
         super(seed, traits.contains(Trait.THREE_COORDINATORS) ? List.of("c1", "c2", "c3") : List.of("c1"));
@@ -158,6 +163,16 @@ final class OperatorWorld extends Site {
                                 ReviewRule.OPTIONAL),
                         source.settings(policy))
                 .with(copies());
+    }
+
+    @Override
+    protected BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger() {
+        return (state, entry) -> ledger.apply(state, entry);
+    }
+
+    /** Replaces the state machine by one with a mistake. */
+    void plant(BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> faulty) {
+        ledger = faulty;
     }
 
     @Override

@@ -41,7 +41,11 @@ final class RolloutOracle {
             Phase.RELOAD,
             Phase.FINALIZE);
 
+    private static final Set<Phase> BEYOND_THE_STOP =
+            EnumSet.of(Phase.WHILE_STOPPED, Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.START);
+
     private final OperatorWorld world;
+    private final Map<String, RolloutState> latest = new HashMap<>();
     private final Set<String> seen = new HashSet<>();
     private final Set<String> known = new HashSet<>();
     private final Set<String> changing = new HashSet<>();
@@ -51,6 +55,16 @@ final class RolloutOracle {
     /** The batch in which each rollout's abort was accepted. */
     private final Map<String, Integer> aborted = new HashMap<>();
 
+    /** For each full stop that was aborted before it had changed a release or data, the nodes that must serve again. */
+    private final Map<String, List<Server>> abortedEarly = new HashMap<>();
+
+    /** The nodes that served, and those that were stopped, when each rollout ordered its first change. */
+    private final Map<String, List<Server>> servedBefore = new HashMap<>();
+
+    private final Map<String, List<String>> stoppedBefore = new HashMap<>();
+
+    private boolean forced;
+
     RolloutOracle(OperatorWorld world) {
         this.world = world;
     }
@@ -59,6 +73,7 @@ final class RolloutOracle {
         if (seen.add(r.id())) {
             world.shop().servers().forEach(s -> s.disturbed = false);
         }
+        Optional.ofNullable(latest.put(r.id(), r)).ifPresent(before -> noteEarlyAbort(before, r));
         requireCauseOfRollback(r);
         world.census().committed(r);
         world.edits().committed(r);
@@ -73,10 +88,14 @@ final class RolloutOracle {
                 if (effect instanceof Effect.RunStep step && !step.back() && !step.undo()) {
                     ordered(r, step.key());
                 }
+                if (effect instanceof Effect.RunStep step && abortedEarly.containsKey(r.id())) {
+                    requireOnlyReturn(r, step);
+                }
             }
         } else if (ended.add(r.id())) {
             world.trace(() -> r.id() + " ends as " + r.status().label() + ": " + world.shop());
             doubtUnconfirmedMigrations(r);
+            requireReturned(r);
             world.source().ended(r);
             world.edits().ended(r);
             if (r.status() instanceof RolloutStatus.Succeeded) {
@@ -154,10 +173,55 @@ final class RolloutOracle {
     /** A restored journal has lost the aborts since its backup. */
     void journalRestored() {
         aborted.clear();
+        abortedEarly.clear();
+        latest.clear();
     }
 
     void abortAccepted(RolloutState r) {
         aborted.putIfAbsent(r.id(), r.batch());
+    }
+
+    /** An abort was committed. One that is forced, or that gives up a return which has failed, promises nothing. */
+    private void noteEarlyAbort(RolloutState before, RolloutState r) {
+        boolean pending = r.status().asked().filter(RolloutStatus.Stopping::abort).isPresent();
+        boolean wasPending = before.status().asked().filter(RolloutStatus.Stopping::abort).isPresent();
+        boolean inFullStop = before.plan().operation().kind() == OperationKind.UPGRADE
+                && before.hop().mode() == Mode.FULL_STOP
+                && before.rollbacks().isEmpty();
+        boolean changedNothing = before.nodes().keySet().stream()
+                .noneMatch(node -> BEYOND_THE_STOP.stream().anyMatch(phase -> before.begun(node, phase)));
+        boolean givenUp = r.status() instanceof RolloutStatus.Aborted
+                && (forced || (before.status() instanceof RolloutStatus.Held && wasPending));
+        if (givenUp) {
+            abortedEarly.remove(r.id());
+        } else if ((pending || r.status() instanceof RolloutStatus.Aborted) && inFullStop && changedNothing) {
+            abortedEarly.putIfAbsent(r.id(), servedBefore.getOrDefault(r.id(), List.of()));
+        }
+    }
+
+    /** The operator is about to send a control, which may be a forced abort. */
+    void controlled(boolean force) {
+        forced = force;
+    }
+
+    private void requireOnlyReturn(RolloutState r, Effect.RunStep step) {
+        StepKey key = step.key();
+        boolean startsOldRelease = key.phase() == Phase.START && step.back();
+        if (BEYOND_THE_STOP.contains(key.phase()) && !startsOldRelease) {
+            throw new Breach("a full stop goes on after an abort before its installation", key.toString());
+        }
+        boolean firstHop = r.hop().firstBatch() == 0;
+        if (startsOldRelease && firstHop && stoppedBefore.getOrDefault(r.id(), List.of()).contains(key.node())) {
+            throw new Breach("an abort starts a node that was stopped before the rollout", key.toString());
+        }
+    }
+
+    private void requireReturned(RolloutState r) {
+        for (Server s : abortedEarly.getOrDefault(r.id(), List.of())) {
+            if (!world.shop().serves(s) && !s.disturbed && !world.wasChangedOutside()) {
+                throw new Breach("an abort before the installation leaves a node out of service", r.id() + ", " + s.name);
+            }
+        }
     }
 
     /** A migration may be repeated by the operator if Rota has not shown them that it was done. */
@@ -177,9 +241,25 @@ final class RolloutOracle {
         }
     }
 
+    private void noteService(RolloutState r) {
+        Shop shop = world.shop();
+        servedBefore.put(
+                r.id(),
+                shop.servers().stream()
+                        .filter(s -> shop.serves(s) && !s.mute && r.nodes().containsKey(s.name))
+                        .toList());
+        stoppedBefore.put(
+                r.id(),
+                shop.servers().stream()
+                        .filter(s -> !s.runs() && !s.disturbed)
+                        .map(s -> s.name)
+                        .toList());
+    }
+
     private void ordered(RolloutState r, StepKey step) {
         if (CHANGES.contains(step.phase()) && changing.add(r.id())) {
             world.requirements().check(r.plan(), world.shop());
+            noteService(r);
             if (r.plan().createdBy().equals(ReleasePolicy.AUTHOR)) {
                 world.source().starts(r.plan());
             }

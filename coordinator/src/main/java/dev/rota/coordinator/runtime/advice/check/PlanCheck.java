@@ -172,7 +172,7 @@ public record PlanCheck(StateReader state, RequestPlanner planner, AdmissionChec
                 .withEffect("abort " + r.id() + (remedy.effect().isEmpty() ? "" : " and " + remedy.effect()));
         // A held rollout may still have a step on another node, which the check has not allowed for.
         for (Map.Entry<String, NodeState> node : r.nodes().entrySet()) {
-            if (s.standsStill() && node.getValue() instanceof NodeState.Working step) {
+            if (s.standsStill() && !s.abortReturnsService() && node.getValue() instanceof NodeState.Working step) {
                 aborting = aborting.blockedBy(
                         RefusalCode.NOT_NOW.name(),
                         "wait for the " + step.phase().label() + " step of " + node.getKey());

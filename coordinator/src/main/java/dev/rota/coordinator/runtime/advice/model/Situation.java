@@ -22,6 +22,7 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Projection;
 import dev.rota.coordinator.plan.data.DataAdvice;
+import dev.rota.coordinator.rollout.engine.EarlyAbort;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -84,6 +85,11 @@ public record Situation(
 
     public boolean standsStill() {
         return moving().isEmpty();
+    }
+
+    /** Whether an abort would itself bring the nodes back. No plan can be checked for the time after it, because they are still out. */
+    public boolean abortReturnsService() {
+        return active.filter(EarlyAbort::returnsService).isPresent();
     }
 
     /** What production has shown against running the previous release on the data of the last upgrade. */

@@ -103,7 +103,7 @@ public final class ControlRemedies {
             return Optional.empty();
         }
         RemedyStep step = Steps.control(ControlCommand.ABORT, s.active().get().id());
-        boolean leavesProblems = !s.findings().isEmpty() || s.mixedReleases();
+        boolean leavesProblems = (!s.findings().isEmpty() && !s.abortReturnsService()) || s.mixedReleases();
         boolean couldContinue = others.stream().anyMatch(other -> other.continuesRollout() && !other.lastResort());
         // Rota asks what a change outside the rollout has done to the data only once the rollout has ended.
         boolean leadsToQuestions = OutsideChanges.outdatedPlan(s.active().get());

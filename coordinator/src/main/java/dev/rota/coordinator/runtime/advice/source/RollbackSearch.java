@@ -87,9 +87,14 @@ public final class RollbackSearch {
             // The running rollout is a rollback already.
             return ways;
         }
+        boolean upgradeIsActive = s.active().filter(upgrade::involves).isPresent();
+        if (upgradeIsActive && s.abortReturnsService() && progress.undone()) {
+            return List.of(PlanCheck.afterAbort(
+                    s, Remedy.draft(RemedyType.ABORT, Direction.ROLLBACK, "return to service with " + previous)));
+        }
         if (!progress.undone() || progress.hasLeftovers()) {
             ways.addAll(plannedWays());
-        } else if (s.active().filter(upgrade::involves).isPresent() && progress.requiredNodesServe()) {
+        } else if (upgradeIsActive && progress.requiredNodesServe()) {
             ways.add(
                     PlanCheck.afterAbort(s, Remedy.draft(RemedyType.ABORT, Direction.ROLLBACK, "stay on " + previous)));
         } else if (ways.isEmpty()) {
@@ -100,7 +105,7 @@ public final class RollbackSearch {
             return ways;
         }
         ways.sort(RemedyRanking.ofRollbacks(s));
-        return s.moving().map(r -> halt(r, ways)).orElse(ways);
+        return (s.abortReturnsService() ? s.active() : s.moving()).map(r -> halt(r, ways)).orElse(ways);
     }
 
     /** The nodes of a running rollout are changing, so it must stop before any of the ways can be trusted. */

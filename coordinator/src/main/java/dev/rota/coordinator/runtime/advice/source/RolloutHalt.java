@@ -54,7 +54,7 @@ record RolloutHalt(Situation s, LastUpgrade upgrade, RolloutState r, List<Remedy
 
     /** Whether the work that a pause cannot stop makes a rollback impossible. */
     boolean comesTooLate() {
-        boolean stillGoesForward = isTheUpgrade() && r.rollbacks().isEmpty() && !needsAbort();
+        boolean stillGoesForward = isTheUpgrade() && r.rollbacks().isEmpty() && !needsAbort() && !s.abortReturnsService();
         if (!stillGoesForward || s.recipe().rollback().containsKey(Phase.RESTORE)) {
             return false;
         }
@@ -117,13 +117,13 @@ record RolloutHalt(Situation s, LastUpgrade upgrade, RolloutState r, List<Remedy
 
     /** An abort cannot be undone, so the rollback after it must be able to start, and must not interrupt a service that is up. */
     private boolean needsAbort() {
-        boolean abortRequested =
-                r.status().asked().filter(RolloutStatus.Stopping::abort).isPresent();
+        boolean abortRequested = r.status() instanceof RolloutStatus.Stopping stopping && stopping.abort();
         boolean rollbackIsReady = likelyWay()
                 .filter(way -> !way.blocked() && way.steps().get(0).hasControl())
                 .filter(way -> s.noneInService() || way.downtime() == Downtime.NONE)
                 .isPresent();
-        return !abortRequested && nodeFailsToComeUp() && rollbackIsReady;
+        // A pause would install the release first.
+        return !abortRequested && (s.abortReturnsService() || (nodeFailsToComeUp() && rollbackIsReady));
     }
 
     private boolean nodeFailsToComeUp() {
