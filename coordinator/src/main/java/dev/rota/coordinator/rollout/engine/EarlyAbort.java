@@ -19,7 +19,8 @@ public final class EarlyAbort {
 
     /** Whether an abort would now return the nodes that the rollout has taken out, with the release that they had. */
     public static boolean returnsService(RolloutState s) {
-        return possible(s) && s.nodes().keySet().stream().anyMatch(node -> s.changed(node) && OldRelease.ranOn(s, node));
+        return possible(s)
+                && s.nodes().keySet().stream().anyMatch(node -> s.changed(node) && OldRelease.ranOn(s, node));
     }
 
     /** Whether the turn began with a backup and has done nothing else, so that the rollout is still at the turn's safe point. */

@@ -113,8 +113,9 @@ public record Adviser(SituationReader situations, RemedyCheck check) {
                     RemedyFilter.rollsBackInsteadOfEdit(s, remedy, checked) ? remedy.withUnrelated(true) : remedy;
             offered.add(leavesReleasesMixed(s, remedy, rollbacks) ? judged.withPartial(true) : judged);
         }
-        boolean needsNewPlan =
-                s.standsStill() && !s.abortReturnsService() && RemedyFilter.continuation(checked).isEmpty();
+        boolean needsNewPlan = s.standsStill()
+                && !s.abortReturnsService()
+                && RemedyFilter.continuation(checked).isEmpty();
         List<Remedy> finish = needsNewPlan
                 ? new FinishSearch(s, check.plans()).find().stream().toList()
                 : List.of();

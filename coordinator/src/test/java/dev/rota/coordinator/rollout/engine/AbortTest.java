@@ -126,8 +126,8 @@ class AbortTest {
         for (Control control : List.of(Control.PAUSE, Control.ABORT)) {
             Drive d = Drive.of(Situation.of("desk", "1.0", "1.1", "n1", "n2")
                     .mode(Mode.FULL_STOP)
-                    .recipeText(t -> t + "manual:\n  - {due: stopped, what: take a snapshot}\n"));
-            d.untilWorking("n1", Phase.STOP).control(control);
+                    .recipeText(t -> t + "manual:\n  - {due: installed, what: edit a file}\n"));
+            d.untilWorking("n1", Phase.INSTALL).control(control);
             RolloutStatus asked = d.rollout().status();
             d.until(r -> r.status() instanceof RolloutStatus.Unconfirmed);
             assertThat(RolloutCodec.decode(

@@ -132,7 +132,7 @@ class EngineTableTest {
                         "`EngineTableTest` generates this page from the engine's transition table.",
                         "`Ready` is left immediately unless the rollout is held or `WaitingForCalendar`: the next gate or step starts, or the lane is done.",
                         "`WaitingForCalendar` is what operators see as `waiting`: the calendar allows no work to start.",
-                        "Not drawn: a forced abort leads from every state to `Aborted`, a wait that an abort ends acts like its failure followed by `operator abort`, and a late result that replaces a retry acts like `step done`.",
+                        "Not drawn: a forced abort leads from every state to `Aborted`, an abort before the installation makes every node that has no step in progress `Ready` for its return, a wait that an abort ends acts like its failure followed by `operator abort`, and a late result that replaces a retry acts like `step done`.",
                         "",
                         "## A node in its lane",
                         "",

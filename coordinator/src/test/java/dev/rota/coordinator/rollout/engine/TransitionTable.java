@@ -30,6 +30,7 @@ import dev.rota.coordinator.rollout.state.NodeState.Working;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.Transition;
+import dev.rota.coordinator.rollout.turn.OldRelease;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -111,7 +112,8 @@ public final class TransitionTable {
         for (String n : about) {
             boolean stuck = after.node(n) instanceof Stuck || turned(before, after, n);
             // A late result that replaces a retry at its gate leads where a result in time does.
-            if (!(event instanceof Event.StepReported) || before.node(n) instanceof Working) {
+            boolean inTime = !(event instanceof Event.StepReported) || before.node(n) instanceof Working;
+            if (inTime && !returnedByAbort(before, after, n)) {
                 add(all, before.node(n), after.node(n), led(before, after, n, name(before, event, stuck)));
             }
         }
@@ -148,6 +150,14 @@ public final class TransitionTable {
     }
 
     private static boolean turned(RolloutState before, RolloutState after, String node) {
+        return newlyBack(before, after, node) && !OldRelease.returning(after);
+    }
+
+    private static boolean returnedByAbort(RolloutState before, RolloutState after, String node) {
+        return newlyBack(before, after, node) && OldRelease.returning(after);
+    }
+
+    private static boolean newlyBack(RolloutState before, RolloutState after, String node) {
         return after.rollbacks().containsKey(node) && !before.rollbacks().containsKey(node);
     }
 

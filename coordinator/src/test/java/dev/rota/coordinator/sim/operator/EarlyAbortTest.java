@@ -130,7 +130,7 @@ class EarlyAbortTest {
                     .extracting(Remedy::getName)
                     .containsExactly("retry", "abort");
             assertThat(s.session().advice().getRemedies(1).getEffect())
-                    .startsWith("return the nodes to service with 1.0");
+                    .isEqualTo("abort shop-1 and return to service with 1.0");
             s.run("rota recover shop --choose abort");
             assertReturned(s);
         });

@@ -75,7 +75,8 @@ final class OperatorWorld extends Site {
     private boolean alwaysReview;
     private boolean rehearsal;
     private String rehearsals = "pass";
-    private BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger = CoordinatorStateMachine::apply;
+    private BiFunction<CoordinatorState, Entry, CoordinatorStateMachine.Outcome> ledger =
+            CoordinatorStateMachine::apply;
 
     OperatorWorld(long seed, Set<Trait> traits) {
         super(seed, traits.contains(Trait.THREE_COORDINATORS) ? List.of("c1", "c2", "c3") : List.of("c1"));

@@ -108,7 +108,7 @@ class RecheckTest {
     @Test
     void aPendingAbortMigratesNothingOnAChangedCluster() {
         Scripted.run(EnumSet.of(Trait.MIGRATE, Trait.SHARED, Trait.ONCE, Trait.FULL_STOP), s -> {
-            s.run("fail migrate FAILS_BEFORE_EFFECT", UPGRADE, "until stop", ABORT, "settle");
+            s.run("fail migrate FAILS_BEFORE_EFFECT", UPGRADE, "until install", ABORT, "settle");
             var attempts = rollout(s).attempts();
             s.run("install n2 1.0");
             s.run(RETRY);

@@ -135,7 +135,7 @@ class RollbackCommandTest {
 
     @Test
     void aRunningUpgradeIsNotPausedPastItsLastRollback() {
-        after("full-stop migrate", "up; until stop", s -> {
+        after("full-stop migrate", "up; until install", s -> {
             assertRefused(s, ROLLBACK, "NO_WAY_BACK");
             assertThat(s.world().active().orElseThrow().status().asked()).isEmpty();
         });

@@ -183,8 +183,10 @@ final class RolloutOracle {
 
     /** An abort was committed. One that is forced, or that gives up a return which has failed, promises nothing. */
     private void noteEarlyAbort(RolloutState before, RolloutState r) {
-        boolean pending = r.status().asked().filter(RolloutStatus.Stopping::abort).isPresent();
-        boolean wasPending = before.status().asked().filter(RolloutStatus.Stopping::abort).isPresent();
+        boolean pending =
+                r.status().asked().filter(RolloutStatus.Stopping::abort).isPresent();
+        boolean wasPending =
+                before.status().asked().filter(RolloutStatus.Stopping::abort).isPresent();
         boolean inFullStop = before.plan().operation().kind() == OperationKind.UPGRADE
                 && before.hop().mode() == Mode.FULL_STOP
                 && before.rollbacks().isEmpty();
@@ -211,7 +213,9 @@ final class RolloutOracle {
             throw new Breach("a full stop goes on after an abort before its installation", key.toString());
         }
         boolean firstHop = r.hop().firstBatch() == 0;
-        if (startsOldRelease && firstHop && stoppedBefore.getOrDefault(r.id(), List.of()).contains(key.node())) {
+        if (startsOldRelease
+                && firstHop
+                && stoppedBefore.getOrDefault(r.id(), List.of()).contains(key.node())) {
             throw new Breach("an abort starts a node that was stopped before the rollout", key.toString());
         }
     }
@@ -219,7 +223,8 @@ final class RolloutOracle {
     private void requireReturned(RolloutState r) {
         for (Server s : abortedEarly.getOrDefault(r.id(), List.of())) {
             if (!world.shop().serves(s) && !s.disturbed && !world.wasChangedOutside()) {
-                throw new Breach("an abort before the installation leaves a node out of service", r.id() + ", " + s.name);
+                throw new Breach(
+                        "an abort before the installation leaves a node out of service", r.id() + ", " + s.name);
             }
         }
     }

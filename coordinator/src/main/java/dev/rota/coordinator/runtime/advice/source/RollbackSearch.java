@@ -105,7 +105,9 @@ public final class RollbackSearch {
             return ways;
         }
         ways.sort(RemedyRanking.ofRollbacks(s));
-        return (s.abortReturnsService() ? s.active() : s.moving()).map(r -> halt(r, ways)).orElse(ways);
+        return (s.abortReturnsService() ? s.active() : s.moving())
+                .map(r -> halt(r, ways))
+                .orElse(ways);
     }
 
     /** The nodes of a running rollout are changing, so it must stop before any of the ways can be trusted. */

@@ -54,7 +54,8 @@ record RolloutHalt(Situation s, LastUpgrade upgrade, RolloutState r, List<Remedy
 
     /** Whether the work that a pause cannot stop makes a rollback impossible. */
     boolean comesTooLate() {
-        boolean stillGoesForward = isTheUpgrade() && r.rollbacks().isEmpty() && !needsAbort() && !s.abortReturnsService();
+        boolean stillGoesForward =
+                isTheUpgrade() && r.rollbacks().isEmpty() && !needsAbort() && !s.abortReturnsService();
         if (!stillGoesForward || s.recipe().rollback().containsKey(Phase.RESTORE)) {
             return false;
         }
