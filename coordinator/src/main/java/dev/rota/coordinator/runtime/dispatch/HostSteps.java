@@ -5,7 +5,9 @@ import dev.rota.contract.Values;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.rollout.state.Effect;
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
@@ -76,11 +78,15 @@ final class HostSteps {
                 if (!late) {
                     return Optional.empty();
                 }
-                failures.add(result.toBuilder()
+                StepResult.Builder silence = result.toBuilder()
                         .setOutcome(StepOutcome.STEP_OUTCOME_FAILED)
                         .setCode(StepCode.NOT_PROVEN.name())
-                        .setMessage("the agent of " + each + " has not reported the step")
-                        .build());
+                        .setMessage("the agent of " + each + " has not reported the step");
+                if (each.equals(agents.get(0))) {
+                    // Otherwise an executor that never got the step would seem to have forgotten it.
+                    silence.setCode(HoldCode.AGENT_SILENT.name()).putFacts(StepRecord.UNKNOWN, "true");
+                }
+                failures.add(silence.build());
             } else if (r.getOutcome() != StepOutcome.STEP_OUTCOME_DONE && !lacksPhase(r)) {
                 // A refusal would mean that nothing was changed, and the other agents may have acted.
                 failures.add(r.toBuilder()
