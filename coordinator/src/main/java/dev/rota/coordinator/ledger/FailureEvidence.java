@@ -52,7 +52,10 @@ final class FailureEvidence {
     List<HopFailure> updated() {
         List<HopFailure> failures = new ArrayList<>(all.registry().hopFailures());
         failures.removeIf(this::disproved);
+        // A node that has left cannot have broken the tests of its peers.
+        boolean peersFailAlone = ended.phase() == Phase.JOIN && SmokeEvaluation.hasFailures(ended);
         if (ended.outcome() == Outcome.FAILED
+                && !peersFailAlone
                 && !hop.from().equals(hop.to())
                 && rollout.plan().operation().operatesProduct()) {
             (rollout.hop().downgrade() || ended.back() ? onNewerData() : besideNewNode()).ifPresent(found -> {

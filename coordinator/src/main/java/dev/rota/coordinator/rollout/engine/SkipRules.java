@@ -41,7 +41,7 @@ public final class SkipRules {
 
     /** Why skipping the node's step or turn is unsafe; empty if it is safe. */
     public static Optional<String> obstacle(RolloutState s, String node, Stuck stuck) {
-        if (s.rollbacks().containsKey(node) && !stuck.phase().runsCommand()) {
+        if (s.rollbacks().containsKey(node) && !stuck.phase().runsCommand() && !SmokeEvaluation.acceptable(s, node)) {
             return Optional.of(node + " is rolling back, and rollback steps cannot be skipped");
         }
         if (TurnGates.holds(stuck) && s.status() instanceof Held h && h.is(HoldCode.VERSION_WRONG)) {
@@ -204,6 +204,9 @@ public final class SkipRules {
 
     /** Describes the effect of a skip to an operator. */
     public static String effect(RolloutState s, String node, Stuck stuck) {
+        if (stuck.phase() == Phase.JOIN && SmokeEvaluation.acceptable(s, node)) {
+            return "accept these failures, and replace the data of " + node + " by that of the failing nodes";
+        }
         if (stuck.gate().equals(Optional.of(GatePurpose.SMOKE)) || SmokeEvaluation.acceptable(s, node)) {
             return s.status() instanceof Held h && h.is(HoldCode.CENSUS_DIFFERS)
                     ? "accept these differences and continue"

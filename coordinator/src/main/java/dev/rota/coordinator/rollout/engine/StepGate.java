@@ -147,9 +147,25 @@ enum StepGate implements GateStrategy {
     },
 
     JOIN("cannot join the cluster") {
+        /** A join replaces the node's data, and a peer that has lost its own is still healthy. */
+        @Override
+        public RolloutState observed(RolloutState s, Gating g, Event.GateObserved e) {
+            List<GateProblem> own = problems(s, g, e);
+            boolean tested =
+                    own.isEmpty() && s.plan().monitoringPolicy().runsSmokeTests() && runsSmokeTests(s, e.node(), g);
+            Optional<SmokeEvaluation> peers =
+                    tested ? Optional.of(SmokeEvaluation.ofPeers(s, e.node(), e.view())) : Optional.empty();
+            return judged(s, g, e, peers.map(SmokeEvaluation::problems).orElse(own), peers);
+        }
+
         @Override
         void check(HealthGate health) {
             health.join();
+        }
+
+        @Override
+        public boolean runsSmokeTests(RolloutState s, String node, Gating gate) {
+            return SmokeEvaluation.dueBeforeJoin(s, node);
         }
     },
 

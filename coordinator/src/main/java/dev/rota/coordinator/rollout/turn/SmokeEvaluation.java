@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.turn;
 
+import com.google.common.collect.Lists;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
@@ -108,6 +109,31 @@ public final class SmokeEvaluation {
         return new SmokeEvaluation(state, view, node);
     }
 
+    /** Whether a join gate needs the tests. It does if something has failed since the node left, because anything can happen during a hold. */
+    public static boolean dueBeforeJoin(RolloutState s, String node) {
+        return Lists.reverse(s.history()).stream()
+                .takeWhile(r -> !(r.node().equals(node)
+                        && r.phase() == Phase.LEAVE
+                        && r.gate().isEmpty()
+                        && r.outcome() == Outcome.DONE))
+                .anyMatch(r -> r.outcome() != Outcome.DONE);
+    }
+
+    /** Evaluates the nodes that this one could join. It has problems only if all of them have begun to fail, as they do without their data. */
+    public static SmokeEvaluation ofPeers(RolloutState s, String node, Map<String, NodeObservation> view) {
+        List<NodeObservation> peers = s.plan().groupOf(node).nodes().stream()
+                .filter(peer -> !peer.equals(node) && s.facts().serving(peer))
+                .flatMap(peer -> Optional.ofNullable(view.get(peer)).stream())
+                .filter(NodeObservation::healthy)
+                .toList();
+        boolean allFail = peers.stream().allMatch(peer -> new SmokeEvaluation(s, view, peer.node()).failed());
+        SmokeEvaluation result = new SmokeEvaluation(s, Map.of(), node);
+        if (allFail) {
+            peers.forEach(peer -> result.failures.addAll(new SmokeEvaluation(s, view, peer.node()).failures));
+        }
+        return result;
+    }
+
     /** Whether a take-out gate needs the tests. It does unless it follows the last verdict, or the baseline, without a wait. */
     public static boolean dueBeforeTurn(RolloutState s, String node, Gating gate) {
         if (s.plan().operation().recovers() || !s.rollbacks().isEmpty()) {
@@ -150,12 +176,16 @@ public final class SmokeEvaluation {
     public static boolean acceptable(RolloutState s, String node) {
         return s.node(node) instanceof NodeState.Stuck stuck
                 && stuck.gate()
-                        .filter(gate -> gate == GatePurpose.TAKE_OUT || gate == GatePurpose.VERIFY)
+                        .filter(gate ->
+                                gate == GatePurpose.TAKE_OUT || gate == GatePurpose.JOIN || gate == GatePurpose.VERIFY)
                         .isPresent()
-                && lastRecord(s, node)
-                        .filter(r -> r.facts().keySet().stream()
-                                .anyMatch(fact -> fact.startsWith(FACT) || fact.startsWith(CensusComparison.FACT)))
-                        .isPresent();
+                && lastRecord(s, node).filter(SmokeEvaluation::hasFailures).isPresent();
+    }
+
+    /** Whether the record of a gate names failed tests, or differences in the census. */
+    public static boolean hasFailures(StepRecord gate) {
+        return gate.facts().keySet().stream()
+                .anyMatch(fact -> fact.startsWith(FACT) || fact.startsWith(CensusComparison.FACT));
     }
 
     /** Tolerates the {@linkplain #acceptable acceptable} failures from now on. */
@@ -270,6 +300,7 @@ public final class SmokeEvaluation {
         GateProblem first = problems().get(0);
         List<String> evidence = new ArrayList<>(gate.evidence());
         boolean oldNodesFail = state.plan().operation() instanceof Operation.Upgrade
+                && gate.purpose() != GatePurpose.JOIN
                 && !state.untouched()
                 && failures.stream()
                         .anyMatch(f -> !SmokeReport.inconclusive(f.test())
@@ -288,6 +319,8 @@ public final class SmokeEvaluation {
             when = "after finalize";
         } else if (gate.purpose() == GatePurpose.VERIFY) {
             when = "after the start of " + holder;
+        } else if (gate.purpose() == GatePurpose.JOIN) {
+            when = holder + " would get the data of nodes that may have lost it";
         } else if (gate.purpose().followsTurn()) {
             when = "after the turn of " + NameLists.text(judged(state));
         }
