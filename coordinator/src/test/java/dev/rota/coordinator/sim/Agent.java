@@ -176,9 +176,11 @@ public final class Agent {
     private void endWait(EndWait request) {
         Job job = jobs.get(StepCodec.key(request.getId()).toString());
         long now = site.schedule().nowMs();
-        if (job != null
-                && admit(request.getTerm())
-                && now - job.waitsSinceMs.orElse(now) >= (request.getRolloutEnded() ? 10_000 : 30_000)) {
+        if (job == null || !admit(request.getTerm())) {
+            return;
+        }
+        boolean copies = job.key.phase() == Phase.COPY && job.waitsSinceMs.isPresent();
+        if (copies || now - job.waitsSinceMs.orElse(now) >= (request.getRolloutEnded() ? 10_000 : 30_000)) {
             finish(
                     job,
                     Results.of(job.key, StepOutcome.STEP_OUTCOME_FAILED, "the abort ended the wait").toBuilder()

@@ -6,6 +6,7 @@ import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.BackupWaiver;
+import dev.rota.coordinator.rollout.cluster.CopyAbort;
 import dev.rota.coordinator.rollout.state.Amendment;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -170,7 +171,7 @@ final class ControlHandler {
             return new Accepted(s.with(new Stopping(true, e.by(), e.at())));
         }
         boolean waits = s.status().waitsSince().isPresent();
-        if (BudgetRules.anyContinues(s) || (waits && EarlyAbort.returnsService(s))) {
+        if (BudgetRules.anyContinues(s) || (waits && (EarlyAbort.returnsService(s) || CopyAbort.inProgress(s)))) {
             return new Accepted(s.with(new Stopping(true, e.by(), e.at())));
         }
         return waits

@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
+import dev.rota.coordinator.rollout.cluster.CopyAbort;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;
 import dev.rota.coordinator.rollout.cluster.NeighbourRules;
 import dev.rota.coordinator.rollout.cluster.QuorumRules;
@@ -36,7 +37,7 @@ final class StepScheduler {
     static RolloutState advance(RolloutState state, Instant now) {
         RolloutState s = ParallelTurnRules.afterFailure(
                 CalendarGate.keepInService(WindowCloseRules.endTurns(state, now), now), now);
-        if (EarlyAbort.due(s)) {
+        if (EarlyAbort.due(s) || CopyAbort.due(s)) {
             s = s.with(s.status().continues());
         }
         if (s.status() instanceof RolloutStatus.Held) {
@@ -69,7 +70,8 @@ final class StepScheduler {
                 s = CalendarGate.wait(s, bar.get(), now);
                 continue;
             }
-            if (EarlyAbort.onlyBackedUp(s) || (turnsBack && s.rollbacks().isEmpty())) {
+            boolean nothingToTurnBack = turnsBack && s.rollbacks().isEmpty();
+            if (EarlyAbort.onlyBackedUp(s) || nothingToTurnBack || CopyAbort.due(s)) {
                 if (s.nodes().values().stream().anyMatch(NodeState.Working.class::isInstance)) {
                     return s;
                 }

@@ -58,13 +58,15 @@ public final class Waits {
         return state instanceof NodeState.Gating g ? Optional.of(g.lastChange()) : Optional.empty();
     }
 
-    /** Whether an abort is pending and the node's step has had twice its estimate. A wait in {@code install} may be for a reboot. */
+    /** Whether an abort is pending and the node's step is a copy or has had twice its estimate. A wait in {@code install} may be for a reboot. */
     public static boolean endsStep(RolloutState s, StepKey key, Instant now) {
         boolean isWorkOfTheAbort = s.rollbacks().containsKey(key.node()) && OldRelease.returning(s);
         if (abort(s).isEmpty() || isWorkOfTheAbort) {
             return false;
         }
-        if (!(s.nodes().get(key.node()) instanceof NodeState.Working w) || w.phase() != key.phase()) {
+        if (!(s.nodes().get(key.node()) instanceof NodeState.Working w)
+                || w.phase() != key.phase()
+                || w.phase() == Phase.COPY) {
             return true;
         }
         Duration usual = step(s, key.node(), w.step())

@@ -29,7 +29,8 @@ final class ProblemSummary {
             WaitExplanation why = s.why().orElseThrow();
             bySubject.put(
                     why.node().orElse(r.id()),
-                    "rollout " + r.id() + " is " + why.state() + (s.standsStill() ? ": " : " and waits for ")
+                    "rollout " + r.id() + " is " + why.state()
+                            + (r.status().waitsSince().isPresent() ? ": " : " and waits for ")
                             + why.awaited().text());
         });
         for (Doctor.Finding finding : findings(s)) {

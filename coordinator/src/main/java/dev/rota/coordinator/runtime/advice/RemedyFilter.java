@@ -79,7 +79,7 @@ final class RemedyFilter {
         return all.stream()
                 .filter(Remedy::continuesRollout)
                 .findFirst()
-                .filter(answer -> !answer.lastResort() && !answer.failedRepeatedly())
+                .filter(answer -> !answer.lastResort() && !answer.failedRepeatedly() && !answer.unrelated())
                 .filter(answer -> !answer.blocked() || answer.type() == RemedyType.FOLLOW);
     }
 

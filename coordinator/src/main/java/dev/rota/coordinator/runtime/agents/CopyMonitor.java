@@ -1,11 +1,14 @@
 package dev.rota.coordinator.runtime.agents;
 
+import com.google.common.collect.Lists;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Text;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.wire.agent.v1.BackupCopy;
@@ -110,15 +113,16 @@ public final class CopyMonitor {
                 .flatMap(policy -> Optional.ofNullable(answers.get(node))
                         .filter(answer -> answer.repository().equals(policy.repository()))
                         .flatMap(Answer::list)
-                        .map(list -> status(node, policy, list)));
+                        .map(list -> status(cluster, node, policy, list)));
     }
 
-    private Status status(String node, CopyPolicy policy, BackupList list) {
+    private Status status(String cluster, String node, CopyPolicy policy, BackupList list) {
         Optional<Instant> newest = list.getCopiesList().stream()
                 .filter(copy -> !copy.getForeign())
                 .map(BackupCopy::getBackup)
                 .map(backup -> TimeCodec.instant(backup.getAt()))
                 .max(Comparator.naturalOrder());
+        Optional<RolloutState> uncopied = endedBeforeCopy(state.get().inOrder(), cluster, node);
         String problem;
         if (agents.node(node).connected() && !agents.node(node).copiesBackups()) {
             problem = "the agent of " + node + " is too old to copy backups";
@@ -126,6 +130,9 @@ public final class CopyMonitor {
             problem = node + " cannot read its repository: " + list.getRepositoryProblem();
         } else if (!list.getCopyFailure().isEmpty()) {
             problem = "copying the backups of " + node + " off the host fails: " + list.getCopyFailure();
+        } else if (uncopied.isPresent()) {
+            problem = "the latest backup of " + node + " was not copied off the host: rollout "
+                    + uncopied.get().id() + " ended before its copy";
         } else if (newest.isEmpty()) {
             problem = node + " has no copy of a backup in " + policy.repository();
         } else if (newest.get().plus(policy.maxAge()).isBefore(clock.now())) {
@@ -135,5 +142,15 @@ public final class CopyMonitor {
             problem = "";
         }
         return new Status(newest, Optional.of(problem).filter(text -> !text.isEmpty()));
+    }
+
+    /** The last rollout that backed the node up for a copy, if it ended before that step. The agent knows only of the copies that it began. */
+    private static Optional<RolloutState> endedBeforeCopy(List<RolloutState> rollouts, String cluster, String node) {
+        return Lists.reverse(rollouts).stream()
+                .filter(r -> r.plan().cluster().equals(cluster)
+                        && r.plan().nodesWith(Phase.COPY).contains(node))
+                .filter(r -> r.historyOf(node).stream().anyMatch(StepRecord::madeBackup))
+                .findFirst()
+                .filter(r -> r.status().ended() && r.attempts(node, Phase.COPY) == 0);
     }
 }

@@ -6,10 +6,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command {@code rota backup}, and the steps that copy backups. */
 class BackupTest {
     private static final String SERVER = "compose full-stop stopped-backup restore copies";
+    private static final String SLOW_COPY = "fail copy TIMES_OUT_AFTER_EFFECT; ";
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -47,6 +49,38 @@ class BackupTest {
                     s.run("rota rollouts retry shop", "settle");
                     assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
                 });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {SLOW_COPY + "up", "up; settle; " + SLOW_COPY + "rota backup shop --apply"})
+    void aRollbackDoesNotWaitForACopy(String lines) {
+        RollbackCommandTest.after("full-stop restore copies", lines + "; until copy; sleep 20", s -> {
+            assertThat(s.rollouts()).last().asString().endsWith("running");
+            assertThat(s.session().advice().getRemedies(0).getName()).isEqualTo("follow");
+            s.run("rota rollback shop --accept-loss");
+            assertThat(s.world().shop().servers()).allMatch(server -> server.running == 1 && !server.drained);
+        });
+    }
+
+    @Test
+    void aRemedyDoesNotWaitForACopy() {
+        RollbackCommandTest.after(
+                "restore copies",
+                SLOW_COPY + "rota backup shop --apply; until copy; sleep 20; crash n2; sleep 25",
+                s -> {
+                    assertThat(s.session().advice().getRemedies(0).getName()).isEqualTo("restart");
+                    s.run("rota recover shop --choose restart");
+                    assertThat(s.rollouts()).containsExactly("shop-1 aborted", "shop-2 succeeded");
+                    assertThat(s.world().shop().allServe()).isTrue();
+                });
+    }
+
+    @Test
+    void aBackupWhoseCopyNeverBeganIsReported() {
+        RollbackCommandTest.after(
+                "full-stop restore copies",
+                "up; until install; rota rollback shop --accept-loss; sleep 60",
+                s -> assertThat(s.output("rota doctor")).contains("rollout shop-1 ended before its copy"));
     }
 
     @Test

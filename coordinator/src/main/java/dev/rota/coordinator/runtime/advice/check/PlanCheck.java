@@ -170,9 +170,10 @@ public record PlanCheck(StateReader state, RequestPlanner planner, AdmissionChec
         RolloutState r = s.active().get();
         Remedy aborting = remedy.then(Steps.control(ControlCommand.ABORT, r.id()))
                 .withEffect("abort " + r.id() + (remedy.effect().isEmpty() ? "" : " and " + remedy.effect()));
+        boolean abortAwaitsSteps = s.abortReturnsService() || s.onlyCopies();
         // A held rollout may still have a step on another node, which the check has not allowed for.
         for (Map.Entry<String, NodeState> node : r.nodes().entrySet()) {
-            if (s.standsStill() && !s.abortReturnsService() && node.getValue() instanceof NodeState.Working step) {
+            if (s.standsStill() && !abortAwaitsSteps && node.getValue() instanceof NodeState.Working step) {
                 aborting = aborting.blockedBy(
                         RefusalCode.NOT_NOW.name(),
                         "wait for the " + step.phase().label() + " step of " + node.getKey());

@@ -22,10 +22,11 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Projection;
 import dev.rota.coordinator.plan.data.DataAdvice;
+import dev.rota.coordinator.rollout.cluster.CopyAbort;
 import dev.rota.coordinator.rollout.engine.EarlyAbort;
-import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.request.OriginalRequest;
@@ -80,7 +81,17 @@ public record Situation(
 
     /** The active rollout, if it is changing nodes. Their observations then show work in progress, not problems. */
     public Optional<RolloutState> moving() {
-        return active.filter(r -> r.status().waitsSince().isEmpty());
+        return active.filter(r -> r.status().waitsSince().isEmpty() && !onlyCopies(r));
+    }
+
+    /** Whether the active rollout has only the copies of its backups left. They can take a day, so a remedy aborts them. */
+    public boolean onlyCopies() {
+        return active.filter(Situation::onlyCopies).isPresent();
+    }
+
+    private static boolean onlyCopies(RolloutState r) {
+        boolean aborting = r.status() instanceof RolloutStatus.Stopping stopping && stopping.abort();
+        return !aborting && CopyAbort.copies(r);
     }
 
     public boolean standsStill() {
@@ -119,13 +130,9 @@ public record Situation(
                 || hold.phase() != Phase.JOIN) {
             return Optional.empty();
         }
-        List<String> peers = nodes().filter(node -> !node.equals(hold.node()) && inService(node))
-                .toList();
-        boolean allBrokeSince = !peers.isEmpty()
-                && peers.stream()
-                        .allMatch(peer ->
-                                !works(peer) && !active.get().monitoring().known(peer, HoldCode.SMOKE_FAILED));
-        return allBrokeSince ? Optional.of(hold.node()) : Optional.empty();
+        return Optional.of(hold.node())
+                .filter(node -> SmokeEvaluation.ofPeers(active.get(), node, survey.nodes())
+                        .failed());
     }
 
     public boolean allInService() {

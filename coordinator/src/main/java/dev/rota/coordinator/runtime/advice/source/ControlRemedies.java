@@ -40,8 +40,11 @@ public final class ControlRemedies {
         if (r.status() instanceof RolloutStatus.WaitingForCalendar) {
             return List.of(follow(r));
         }
-        if (!s.standsStill()) {
-            return s.silentNodeOf(r).isPresent() ? List.of(follow(r), forceAbort(r)) : List.of(follow(r));
+        if (r.status().waitsSince().isEmpty()) {
+            boolean mendsNothing =
+                    s.onlyCopies() && (!s.nodes().allMatch(s::works) || s.has(HoldCode.MEMBERS_DISAGREE));
+            Remedy follow = follow(r).withUnrelated(mendsNothing);
+            return s.silentNodeOf(r).isPresent() ? List.of(follow, forceAbort(r)) : List.of(follow);
         }
         List<Remedy> drafts = new ArrayList<>();
         for (WaitExplanation.Answer answer : s.why().orElseThrow().answers()) {
@@ -97,8 +100,7 @@ public final class ControlRemedies {
 
     /** The plain abort of a waiting rollout. It is a good way out only if the rollout cannot continue, and it leaves nothing wrong or the plan is outdated. */
     public static Optional<Remedy> abort(Situation s, List<Remedy> others) {
-        if (s.active().isEmpty()
-                || !s.standsStill()
+        if (s.active().flatMap(r -> r.status().waitsSince()).isEmpty()
                 || others.stream().anyMatch(other -> other.type() == RemedyType.ABORT)) {
             return Optional.empty();
         }
