@@ -14,7 +14,7 @@ License: Apache-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0
 AutoReqProv: no
 Requires: @REQUIRES@
 Requires: /usr/bin/find /usr/bin/setsid /usr/sbin/useradd
-Recommends: bubblewrap iproute nftables
+Recommends: acl bubblewrap iproute nftables
 Suggests: restic
 
 %description

@@ -1,6 +1,7 @@
 package dev.rota.archive;
 
 import java.nio.file.attribute.FileTime;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -10,9 +11,10 @@ import java.util.Optional;
  * @param target of a link; otherwise empty
  * @param owner absent in a zip
  * @param paxName whether the name or the target came from a pax header
+ * @param attributes the extended ones, by name; both have one character for each byte
  */
 public record ArchiveEntry(
-        Kind kind, RawPath name, RawPath target, int mode, FileTime modified, Optional<Owner> owner, boolean paxName) {
+        Kind kind, RawPath name, RawPath target, int mode, FileTime modified, Optional<Owner> owner, boolean paxName, Map<String, String> attributes) {
     /** The kinds of entry that can be unpacked. */
     public enum Kind {
         FILE,
@@ -25,6 +27,6 @@ public record ArchiveEntry(
     public record Owner(int uid, int gid) {}
 
     ArchiveEntry withNames(RawPath newName, RawPath newTarget) {
-        return new ArchiveEntry(kind, newName, newTarget, mode, modified, owner, paxName);
+        return new ArchiveEntry(kind, newName, newTarget, mode, modified, owner, paxName, attributes);
     }
 }

@@ -123,7 +123,8 @@ final class TarReader extends TarArchiveInputStream {
                 entry.getMode() & 07777,
                 entry.getLastModifiedTime(),
                 Optional.of(new ArchiveEntry.Owner((int) entry.getLongUserId(), (int) entry.getLongGroupId())),
-                values.containsKey("path") || values.containsKey("linkpath"));
+                values.containsKey("path") || values.containsKey("linkpath"),
+ PaxAttributes.in(values));
     }
 
     private static RawPath name(TarArchiveEntry entry, Map<String, String> values) {

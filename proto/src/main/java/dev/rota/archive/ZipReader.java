@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -100,7 +101,7 @@ final class ZipReader {
             RawPath target = RawPath.of(
                     kind == Kind.SYMBOLIC_LINK ? content.readNBytes(EntryRules.MAX_TARGET_BYTES + 1) : new byte[0]);
             rules.accept(
-                    new ArchiveEntry(kind, name, target, mode, entry.getLastModifiedTime(), Optional.empty(), false),
+                    new ArchiveEntry(kind, name, target, mode, entry.getLastModifiedTime(), Optional.empty(), false, Map.of()),
                     content);
             content.transferTo(OutputStream.nullOutputStream());
             if (content.getChecksum().getValue() != entry.getCrc()) {

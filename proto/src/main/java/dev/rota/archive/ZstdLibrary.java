@@ -20,15 +20,7 @@ public final class ZstdLibrary {
      * @throws IOException if none of them works
      */
     public static void load(Path... directories) throws IOException {
-        List<File> candidates = new ArrayList<>();
-        candidates.add(new File(System.getProperty("ZstdTempFolder", System.getProperty("java.io.tmpdir"))));
-        for (Path directory : directories) {
-            candidates.add(directory.toFile());
-        }
-        candidates.add(new File(System.getProperty("user.home")));
-        String jar =
-                Native.class.getProtectionDomain().getCodeSource().getLocation().getPath();
-        candidates.add(new File(URLDecoder.decode(jar.replace("+", "%2B"), UTF_8)).getParentFile());
+        List<File> candidates = candidates(directories);
         String cause = "";
         for (File candidate : candidates) {
             try {
@@ -40,5 +32,19 @@ public final class ZstdLibrary {
         }
         throw new IOException("the zstd library cannot be loaded from any of " + candidates + " (" + cause
                 + "); set ROTA_JAVA_OPTS=-DZstdTempFolder=DIR to a writable directory that is not mounted noexec");
+    }
+
+    /** The directories that {@link #load} tries, in order. */
+    public static List<File> candidates(Path... directories) {
+        List<File> candidates = new ArrayList<>();
+        candidates.add(new File(System.getProperty("ZstdTempFolder", System.getProperty("java.io.tmpdir"))));
+        for (Path directory : directories) {
+            candidates.add(directory.toFile());
+        }
+        candidates.add(new File(System.getProperty("user.home")));
+        String jar =
+                Native.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+        candidates.add(new File(URLDecoder.decode(jar.replace("+", "%2B"), UTF_8)).getParentFile());
+        return candidates;
     }
 }

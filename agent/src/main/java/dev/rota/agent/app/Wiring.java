@@ -5,6 +5,7 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.JnaLibrary;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.NodeParameters;
 import dev.rota.agent.job.StepTargets;
@@ -130,6 +131,7 @@ final class Wiring {
         NodeParameters parameters = new NodeParameters(handling.recipe(), settings.node(), handling.parameters());
         RunAs user = RunAs.user(Settings.user(handling.recipe(), settings.node(), parameters.values()));
         parameters.load(settings.data());
+        JnaLibrary.locate(settings.data());
         return new ContextFactory(
                 settings.node(),
                 handling.recipe(),

@@ -6,6 +6,7 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.ProjectSetup;
 import dev.rota.agent.action.configuration.ConfigurationPaths;
 import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.internal.KnownCoordinators;
 import java.io.IOException;
@@ -96,6 +97,7 @@ public final class NodeSetup {
         Path parent = path.toAbsolutePath().normalize().getParent();
         if (parent != null && Files.notExists(below(tree, parent))) {
             Files.copy(parent, mirror(parent, tree), StandardCopyOption.COPY_ATTRIBUTES);
+            ExtendedAttributes.copy(parent.toRealPath(), below(tree, parent));
         }
         return below(tree, path);
     }
@@ -121,6 +123,7 @@ public final class NodeSetup {
             if (Files.notExists(target, LinkOption.NOFOLLOW_LINKS)) {
                 Path partial = found.isDirectory() ? target : FileTrees.beside(target);
                 Files.copy(file, partial, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
+                ExtendedAttributes.copy(file, partial);
                 Files.move(partial, target);
                 outcome.created().add(target);
             }

@@ -180,7 +180,7 @@ public final class FileTrees {
         });
     }
 
-    /** Copies a file, link or tree with modes, times, hard links and, where permitted, owners. The target must not exist. */
+    /** Copies a file, link or tree with modes, times, hard links, extended attributes and, where permitted, owners. The target must not exist. */
     public static void copy(Path from, Path to, Progress progress) throws IOException {
         Map<Object, Path> linked = new HashMap<>();
         Files.walkFileTree(from, new SimpleFileVisitor<>() {
@@ -208,6 +208,7 @@ public final class FileTrees {
                     linked.put(attributes.fileKey(), target);
                 }
                 Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
+                ExtendedAttributes.copy(file, target);
                 return FileVisitResult.CONTINUE;
             }
 
@@ -219,6 +220,7 @@ public final class FileTrees {
                 }
                 Path target = to.resolve(from.relativize(directory));
                 FileModes.set(target, FileModes.of(directory));
+                ExtendedAttributes.copy(directory, target);
                 return FileVisitResult.CONTINUE;
             }
         });

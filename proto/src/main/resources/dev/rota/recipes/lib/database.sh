@@ -272,7 +272,9 @@ sqlite_restore() {
     else
       sqlite_run "$database.rota-copy" <"$1" || exit
     fi
-    [ ! -e "$database" ] || as_owner chmod --reference="$database" "$database.rota-copy" || exit
+    # It may have inherited an ACL from its directory.
+    case $(as_owner ls -ld "$database.rota-copy") in ??????????+*) as_owner setfacl -b "$database.rota-copy" || exit ;; esac
+    [ ! -e "$database" ] || as_owner cp --attributes-only --preserve=all --no-preserve=ownership,timestamps "$database" "$database.rota-copy" || exit
     as_owner rm -f "$database-journal" "$database-wal" "$database-shm" &&
       as_owner mv -f "$database.rota-copy" "$database" && as_owner sync "$(dirname "$database")"
   ) || fail "cannot restore $(database_label)"

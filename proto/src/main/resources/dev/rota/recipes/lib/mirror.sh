@@ -4,7 +4,7 @@
 #
 # The caller defines fail, and sets scratch to ${rehearsal.dir}.
 #   mirror PATH [EXCLUDED]...   copies a directory or a file, if it exists. Excluded directories stay empty
-#   mirror_empty DIRECTORY      an empty directory with the same owner and mode
+#   mirror_empty DIRECTORY      an empty directory with the same owner, mode and ACL
 #   mirror_entry PATH           copies an entry of a directory that is mirrored as empty; if it is a link, also what it leads to
 
 mirror() (
@@ -47,9 +47,12 @@ mirror_locate() {
 # mirror_directory SOURCE TARGET: creates it, and missing parents, like their sources.
 mirror_directory() {
   [ ! -d "$2" ] || return 0
-  mirror_directory "${1%/*}" "${2%/*}" && mkdir "$2" && chmod --reference="$1" "$2" && chmod u+rwx "$2" &&
+  mirror_directory "${1%/*}" "${2%/*}" && mkdir "$2" && chmod --reference="$1" "$2" && mirror_acl "$1" "$2" && chmod u+rwx "$2" &&
     { [ "$(id -u)" != 0 ] || chown --reference="$1" "$2"; }
 }
+
+# Not the default ACL, which the copies in the directory would inherit.
+mirror_acl() { case $(ls -ld -- "$1/") in ??????????+*) getfacl -anp -- "$1/" | setfacl --set-file=- -- "$2" ;; esac }
 
 # mirror_tree SOURCE TARGET EXCLUDED...
 mirror_tree() (

@@ -20,6 +20,24 @@ real_directory() { [ -d "$1" ] && [ ! -L "$1" ]; }
 has_path() { case $newline$1$newline in *"$newline$2$newline"*) ;; *) return 1 ;; esac }
 has_path_below() { case $newline$1 in *"$newline$2/"*) ;; *) return 1 ;; esac }
 
+has_acl() { case $(ls -ld -- "$1") in ??????????+*) ;; *) return 1 ;; esac }
+require_setfacl() { command -v setfacl >/dev/null || { echo "error: restoring the ACLs in $1 needs the program setfacl: install the package acl" && false; }; }
+
+# What is created in a directory inherits its default ACL, and not every cp removes that from a copy.
+drop_acl() { ! has_acl "$1" || { require_setfacl "$1" && setfacl -b -k -- "$1"; }; }
+
+copy_acl() { ! has_acl "$1" || { require_setfacl "$1" && getfacl -np -- "$1" | setfacl --set-file=- -- "$2"; }; }
+
+# copy_attributes FROM TO: the mode, ACLs and extended attributes of a file or an empty directory.
+copy_attributes() { drop_acl "$2" && cp -RT --attributes-only --preserve=all --no-preserve=links,ownership,timestamps -- "$1" "$2"; }
+
+# match_acls FROM TO: after the entries of one directory were copied into the other, gives each the ACLs of its original and no others.
+match_acls() {
+  # shellcheck disable=SC2010 # only ls shows ACLs on every host
+  ls -lAqnR -- "$1/" "$2/" 2>/dev/null | grep -q '^[-d][-rwxsStT]\{9\}+' || return 0
+  require_setfacl "$2" && (cd "$1" && find . -mindepth 1 ! -type l -exec getfacl -n -p -- {} +) | (cd "$2" && setfacl --restore=-)
+}
+
 # Adds a line to the rollback's result.
 restore_note() {
   printf 'warning: %s\n' "$1"
@@ -150,9 +168,12 @@ move_in() (
   done
 )
 
+may_change() { [ "$(id -u)" = 0 ] || [ "$(stat -c %u "$1")" = "$(id -u)" ]; }
+
 # overwrite_file SAVED FILE: for a file that is mounted, and so is copied aside.
 overwrite_file() (
-  cmp -s "$1" "$2" || { place=$(free_place "$2") && cp -p "$2" "$place" && sync -f "$place" && cp -p "$1" "$2" && sync "$2"; }
+  cmp -s "$1" "$2" || { place=$(free_place "$2") && cp -a "$2" "$place" && sync -f "$place" && cp -p "$1" "$2"; } || exit 1
+  if [ -w "$2" ] && may_change "$2"; then copy_attributes "$1" "$2" && sync "$2"; fi
 )
 
 # swap_content NEW DIRECTORY: uses up NEW, which need not exist.
@@ -178,14 +199,13 @@ swap_content() (
       restore_note "$path stays as it is, because it is mounted and not in the backup"
     fi || exit 1
   done
-  [ -n "$attributes" ] || exit 0
+  [ -n "$attributes" ] && may_change "$2" || exit 0
+  emptied=$1
   # shellcheck disable=SC2086 # three words
   set -- "$2" $attributes
-  if [ "$(id -u)" = 0 ]; then
-    [ "$(stat -c %u:%g "$1")" = "$2" ] || chown -h "$2" "$1" || exit 1
-  elif [ "$(stat -c %u "$1")" != "$(id -u)" ]; then
-    exit 0
-  fi
+  [ "$(id -u)" != 0 ] || [ "$(stat -c %u:%g "$1")" = "$2" ] || chown -h "$2" "$1" || exit 1
+  for path in "$emptied"/* "$emptied"/.[!.]* "$emptied"/..?*; do ! present "$path" || discard "$path" || exit 1; done
+  copy_attributes "$emptied" "$1" || exit 1
   [ "$(stat -c 0%04a "$1")" = "$3" ] || chmod "$3" "$1" || exit 1
   touch -c -m -d "$4" "$1" 2>/dev/null || true
 )
@@ -208,7 +228,10 @@ keep_hard_links() {
   find_unskipped "$2" -type f -links +1 -exec sh -c 'top=$1; shift; for file; do
     new=$0${file#"$top"}
     [ -f "$new" ] && [ ! "$new" -ef "$file" ] && [ "$(stat -c "%f %u %g %s %Y" "$new")" = "$(stat -c "%f %u %g %s %Y" "$file")" ] &&
-      [ "$(readlink -f "$new")" = "$new" ] && cmp -s "$new" "$file" && ln -f "$file" "$new"
+      [ "$(readlink -f "$new")" = "$new" ] && cmp -s "$new" "$file" || continue
+    ! ls -ldq "$new" "$file" | grep -q "^..........+" || { acl=$(getfacl -cnp "$new") && [ "$acl" = "$(getfacl -cnp "$file")" ]; } || continue
+    cp --attributes-only --preserve=xattr "$new" "$file"
+    ln -f "$file" "$new"
   done' "$1" "$2" {} +
 }
 
@@ -216,7 +239,7 @@ keep_hard_links() {
 copy_saved() {
   if [ -d "$2/lost+found" ] && [ ! -r "$2/lost+found" ]; then
     mkdir "$3" && find "$2/" -mindepth 1 -maxdepth 1 ! -name lost+found -exec cp -a "$1" -t "$3/" {} + &&
-      chmod --reference="$2" "$3" && touch -r "$2" "$3"
+      chmod --reference="$2" "$3" && copy_acl "$2" "$3" && touch -r "$2" "$3"
   else
     cp -a "$@"
   fi
@@ -234,7 +257,8 @@ replace_path() (
   [ -n "${ROTA_REPLACED_DIR:-}" ] || kept=$work/old
   trap 'discard "$work"; [ -n "${ROTA_REPLACED_DIR:-}" ] || rmdir "$store" 2>/dev/null || true' EXIT
   new=$work/new/${target##*/}
-  discard "$work" && mkdir -p "$work/new" || exit 1
+  { ! present "$target" || ! has_acl "$target" || require_setfacl "$target"; } || exit 1
+  discard "$work" && mkdir -p "$work/new" && drop_acl "$work/new" || exit 1
   copy_saved -l "$saved" "$new" 2>/dev/null || { discard "$new" && copy_saved --reflink=auto "$saved" "$new"; } || exit 1
 
   mounted=$(mount_points r | existing_within "$target")

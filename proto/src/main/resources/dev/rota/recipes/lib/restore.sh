@@ -10,7 +10,7 @@ keep_secret() {
   if [ ! -s "$secret" ]; then
     secret=$saved_secret
   elif [ -f "$saved_secret" ]; then
-    cmp -s "$secret" "$saved_secret" || cp -p "$secret" "$saved_secret" || exit 1
+    cmp -s "$secret" "$saved_secret" || cp --preserve=all "$secret" "$saved_secret" || exit 1
     secret=$saved_secret
   fi
 }
@@ -33,6 +33,7 @@ require_replaceable() {
   case $(readlink -m "$restored")/ in
     "$(readlink -m "$1")"/*) echo "error: $restored, where a backup is unpacked, is inside $1 and would be replaced with it: choose another location"; exit 1 ;;
   esac
+  [ ! -e "$1" ] || ! has_acl "$1/" || require_setfacl "$1" || exit 1
   require_access "$1"
 }
 

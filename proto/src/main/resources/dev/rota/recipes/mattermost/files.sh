@@ -13,12 +13,12 @@ restore_uploads() {
   listing "$1" | LC_ALL=C comm -z -23 - "$backup/.uploads" | cut -z -d ' ' -f 3- | xargs -0 -r sh -c '. "$ROTA_REPLACE_LIB"
     replace_exposed=$(readlink -m "$0")
     for file; do set_aside "$0/$file" || exit 1; done' "$data" &&
-    cp -au "$1/." "$data/" && sync -f "$data"
+    cp -au "$1/." "$data/" && match_acls "$1" "$data" && sync -f "$data"
 }
 
 # The current password may be newer than the backup.
 saved_secret=$backup/$(basename "$(dirname "$secret")")/$(basename "$secret")
-if [ -s "$secret" ] && [ -d "${saved_secret%/*}" ]; then cmp -s "$secret" "$saved_secret" || cp -p "$secret" "$saved_secret" || exit 1; fi
+if [ -s "$secret" ] && [ -d "${saved_secret%/*}" ]; then cmp -s "$secret" "$saved_secret" || cp --preserve=all "$secret" "$saved_secret" || exit 1; fi
 for part in config plugins; do replace_path "$backup/$part" "$root/$part" || exit 1; done
 name=$(basename "$data")
 case $name in

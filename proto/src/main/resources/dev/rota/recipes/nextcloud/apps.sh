@@ -64,7 +64,7 @@ case $command in
       # Where the owner cannot write, the upgrade changes nothing.
       if [ ! -w "$path" ] || [ "$path" -ef "$root/apps" ]; then continue; fi
       number=$((number + 1))
-      tar -C "$path" --exclude='.rota-replaced-*' -cf "$kept/apps-$number.tar" . && readlink -e "$path" >"$kept/apps-$number.path" || exit 1
+      tar -C "$path" --xattrs --xattrs-include='*' --exclude='.rota-replaced-*' -cf "$kept/apps-$number.tar" . && readlink -e "$path" >"$kept/apps-$number.path" || exit 1
     done || fail "the apps cannot be saved"
     ;;
   note)

@@ -32,7 +32,7 @@ restore_files() {
   apps=${restored:?}/apps-of-others
   for tar in "$dumps"/apps-*.tar; do
     [ -e "$tar" ] || continue
-    rm -rf "${apps:?}" && mkdir "$apps" && tar -C "$apps" -xpf "$tar" || exit 1
+    rm -rf "${apps:?}" && mkdir "$apps" && drop_acl "$apps" && tar -C "$apps" --xattrs --xattrs-include='*' -xpf "$tar" || exit 1
     restore_directory "$(cat "${tar%.tar}.path")" "$apps"
   done
 }

@@ -128,7 +128,7 @@ handed_over() {
 # replace FILE CONTENT: as Redis does it.
 replace() {
   # shellcheck disable=SC2016 # expanded by the inner shell
-  printf '%s\n' "$2" | (exec_as_user sh -ec 'new=$(mktemp "$0.XXXXXX"); cat >"$new"; chmod --reference "$0" "$new"; sync "$new"; mv "$new" "$0"' "$1")
+  printf '%s\n' "$2" | (exec_as_user sh -ec 'new=$(mktemp "$0.XXXXXX"); cat >"$new"; cp --attributes-only --preserve=mode "$0" "$new"; sync "$new"; mv "$new" "$0"' "$1")
 }
 
 # Sentinel rewrites its file from memory in a failover. This returns to the text in $sentinel_text and its quorum, with the new state.

@@ -36,7 +36,7 @@ dump() {
     done || exit 1
   fi
   # The migration to 5.0 moves it to conf.
-  [ ! -e "$top/seahub_settings.py" ] || cp -p "$top/seahub_settings.py" "$dumps/"
+  [ ! -e "$top/seahub_settings.py" ] || cp --preserve=all "$top/seahub_settings.py" "$dumps/"
 }
 
 restore_shared() {

@@ -9,6 +9,8 @@ package=$2 top=$1
 from=$6 client=$7 secret=$8 databases=$9 accepted=${10}
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
+# shellcheck source=../lib/replace.sh
+. "$ROTA_REPLACE_LIB"
 # shellcheck source=settings.sh
 . "$ROTA_SETTINGS_LIB"
 # shellcheck source=schema.sh
@@ -22,10 +24,12 @@ fail() { printf 'error: %s\n' "$*"; exit 1; }
 
 # The scripts append to the configuration on every run, so a failed or killed one must leave it unchanged.
 save_configuration() {
-  discard_copy && mkdir -m 700 "$done.part" && with_entries "$conf" cp -a -t "$done.part" &&
+  discard_copy && mkdir -m 700 "$done.part" && drop_acl "$done.part" && with_entries "$conf" cp -a -t "$done.part" &&
     echo "$step" >"$done.step" && sync -f "$done.part" && mv "$done.part" "$done.conf"
 }
-restore_configuration() { with_entries "$conf" rm -rf && with_entries "$done.conf" cp -a -t "$conf/" && sync -f "$conf" && discard_copy; }
+restore_configuration() {
+  with_entries "$conf" rm -rf && with_entries "$done.conf" cp -a -t "$conf/" && match_acls "$done.conf" "$conf" && sync -f "$conf" && discard_copy
+}
 # with_entries DIRECTORY COMMAND...: appends all its entries but the data that a rollback has replaced, which is locked.
 with_entries() (directory=$1 && shift && find "$directory/" -mindepth 1 -maxdepth 1 ! -name '.rota-replaced-*' -exec "$@" {} +)
 # Renames first, so that a partly deleted copy is never restored.

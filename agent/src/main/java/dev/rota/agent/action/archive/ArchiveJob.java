@@ -28,11 +28,18 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
     }
 
     /** The digest and file count of a created or verified backup, or the room that each top-level entry of a measured one needs. */
-    record Result(String sha256, long files, Map<Path, Long> sizes) {
+    record Result(String sha256, long files, Map<Path, Long> sizes, Attributes attributes) {
         Result(String sha256, long files) {
             this(sha256, files, Map.of());
         }
+
+        Result(String sha256, long files, Map<Path, Long> sizes) {
+            this(sha256, files, sizes, new Attributes(false, List.of()));
+        }
     }
+
+    /** Whether a restored backup has recorded extended attributes, and notes on those that could not be set. */
+    record Attributes(boolean recorded, List<String> notes) {}
 
     /** Receives the progress of a job's passes, which follow one another. */
     interface Listener {

@@ -6,6 +6,7 @@ import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.file.JnaLibrary;
 import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.ArchiveFormat;
 import dev.rota.archive.ArchiveReader;
@@ -54,6 +55,7 @@ final class ArchiveOperations {
     private final Path archive;
     private final ArchiveJob.Listener listener;
     private final boolean parallel;
+    private boolean attributesRecorded;
 
     ArchiveOperations(ArchiveJob job, ArchiveJob.Listener listener, boolean parallel) {
         this.job = job;
@@ -63,6 +65,7 @@ final class ArchiveOperations {
     }
 
     Result run() throws ActionFailure, IOException, InterruptedException {
+        JnaLibrary.locate(job.data());
         try {
             return switch (job.operation()) {
                 case PRECOPY -> precopy(Instant.now().minus(SETTLING), MIN_PRECOPY_BYTES);
@@ -70,8 +73,8 @@ final class ArchiveOperations {
                 case VERIFY -> verify();
                 case COMPARE_DIGEST -> compareDigest();
                 case MEASURE -> measure();
-                case RESTORE -> withDigestCheck(() -> extract(true), StepCode.DIGEST_MISMATCH);
-                case UNPACK -> new Result("", extract(false));
+                case RESTORE -> restore();
+                case UNPACK -> unpack();
             };
         } catch (BadArchiveException e) {
             throw switch (job.operation()) {
@@ -222,14 +225,25 @@ final class ArchiveOperations {
         return check.finish();
     }
 
-    private long extract(boolean backup) throws IOException {
-        Extractor extractor = new Extractor(job.paths().get(0), job.diskFloorBytes(), backup);
-        if (backup) {
-            readSelected("restoring ", extractor);
-        } else {
-            read("unpacking ", archive, EntryRules.ofRelease(extractor));
-        }
-        return extractor.finish();
+    private Result restore() throws IOException, ActionFailure, InterruptedException {
+        Extractor extractor = new Extractor(job.paths().get(0), job.diskFloorBytes(), true);
+        Result restored = withDigestCheck(
+                () -> {
+                    readSelected("restoring ", extractor);
+                    return extractor.finish();
+                },
+                StepCode.DIGEST_MISMATCH);
+        return new Result(
+                restored.sha256(),
+                restored.files(),
+                Map.of(),
+                new ArchiveJob.Attributes(attributesRecorded, extractor.notes()));
+    }
+
+    private Result unpack() throws IOException {
+        Extractor extractor = new Extractor(job.paths().get(0), job.diskFloorBytes(), false);
+        read("unpacking ", archive, EntryRules.ofRelease(extractor));
+        return new Result("", extractor.finish());
     }
 
     /** Also writes the entry {@link #MOUNT_LIST} into the job's directory. */
@@ -259,6 +273,9 @@ final class ArchiveOperations {
 
             @Override
             public void accept(ArchiveEntry entry, InputStream content) throws IOException {
+                if (entry.name().bytes().equals(Manifest.NAME)) {
+                    attributesRecorded = entry.attributes().equals(Manifest.ATTRIBUTES.values());
+                }
                 Optional<Bulk> bulk = Bulk.listedBy(entry.name());
                 if (bulk.isPresent()) {
                     readBulk(verb, bulk.get(), new Bulk.Selection(content, selection));

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,6 +35,8 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
     private final Progress progress;
     private final StringBuilder output = new StringBuilder();
     private final Map<Path, Long> sizes = new TreeMap<>();
+    private final List<String> notes = new ArrayList<>();
+    private boolean attributesRecorded;
     private volatile ProgressMeter meter;
     private ArchiveJob.@Nullable Result result;
     private @Nullable ActionFailure failure;
@@ -99,7 +102,9 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
             case ArchiveWorker.ADVANCED -> add(Long.parseLong(words[1]));
             case ArchiveWorker.MEASURED ->
                 sizes.put(new RawPath(URLDecoder.decode(words[2], UTF_8)).toPath(), Long.parseLong(words[1]));
-            case ArchiveWorker.DONE -> result = new ArchiveJob.Result(words[2], Long.parseLong(words[1]), sizes);
+            case ArchiveWorker.RECORDED -> attributesRecorded = Boolean.parseBoolean(words[1]);
+            case ArchiveWorker.NOTED -> notes.add(URLDecoder.decode(words[2], UTF_8));
+            case ArchiveWorker.DONE -> result = new ArchiveJob.Result(words[2], Long.parseLong(words[1]), sizes, new ArchiveJob.Attributes(attributesRecorded, notes));
             case ArchiveWorker.FAILED ->
                 failure = new ActionFailure(StepCode.valueOf(words[1]), URLDecoder.decode(words[2], UTF_8));
             default -> {

@@ -11,12 +11,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Turns the directory of a backup into a tree of plain files, and back. A compressed archive changes throughout when one file in it
  * does, so restic could not recognize what it already has.
  */
 public final class ArchiveTrees {
+    private static final Logger LOG = LoggerFactory.getLogger(ArchiveTrees.class);
+
     /** In a tree: one directory for each archive, named like it. */
     private static final String ARCHIVES = "archives";
     /** In a tree: the other files of the backup's directory. */
@@ -41,9 +45,10 @@ public final class ArchiveTrees {
         for (Path archive : archives) {
             String sha256 = BackupVerifier.digest(archive);
             Path into = Files.createDirectories(tree.resolve(ARCHIVES).resolve(name(archive)));
-            ArchiveRunner.run(
+            ArchiveJob.Result unpacked = ArchiveRunner.run(
                     new ArchiveJob(ArchiveJob.Operation.RESTORE, archive, List.of(into), sha256, data, diskFloorBytes),
                     progress);
+            unpacked.attributes().notes().forEach(note -> LOG.warn("in the copy of {}, {}", archive, note));
             Files.writeString(
                     files.resolve(name(archive) + BackupVerifier.COPY_OF),
                     BackupVerifier.original(archive).orElse(sha256) + "\n");

@@ -14,6 +14,8 @@ public final class ArchiveWorker implements ArchiveJob.Listener {
     static final String STARTED = "started";
     static final String ADVANCED = "advanced";
     static final String MEASURED = "measured";
+    static final String RECORDED = "recorded";
+    static final String NOTED = "noted";
     static final String DONE = "done";
     static final String FAILED = "failed";
 
@@ -33,6 +35,8 @@ public final class ArchiveWorker implements ArchiveJob.Listener {
             result.sizes()
                     .forEach((name, bytes) ->
                             send(MEASURED, bytes, RawPath.of(name).bytes()));
+            send(RECORDED, result.attributes().recorded(), "");
+            result.attributes().notes().forEach(note -> send(NOTED, 0, note));
             send(DONE, result.files(), result.sha256());
         } catch (ActionFailure e) {
             send(FAILED, e.code().name(), e.message());

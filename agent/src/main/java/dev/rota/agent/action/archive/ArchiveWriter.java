@@ -1,10 +1,10 @@
 package dev.rota.agent.action.archive;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import dev.rota.agent.file.Digests;
+import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.archive.RawPath;
 import java.io.BufferedOutputStream;
@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /** Writes a tar with its manifest as the last entry. Files that a running server deletes meanwhile are left out. */
@@ -39,7 +38,7 @@ final class ArchiveWriter implements Closeable {
     /** Bounds the memory for files whose other names are outside the backup. Further hard links become copies. */
     private static final int MAX_OPEN_LINKS = 250_000;
 
-    private final TarArchiveOutputStream tar;
+    private final AttributeTarStream tar;
     private final FileTrees.Progress progress;
     private final Path listFile;
     private final OutputStream list;
@@ -68,10 +67,7 @@ final class ArchiveWriter implements Closeable {
         this.listFile = listFile;
         this.list = new BufferedOutputStream(Files.newOutputStream(listFile, StandardOpenOption.CREATE_NEW));
         this.manifest = new Manifest(list);
-        // Latin-1 and GNU long names carry any bytes; the library writes pax names as UTF-8.
-        this.tar = new TarArchiveOutputStream(new BufferedOutputStream(out, Digests.BUFFER), ISO_8859_1.name());
-        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
-        tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+        this.tar = new AttributeTarStream(new BufferedOutputStream(out, Digests.BUFFER));
     }
 
     static OutputStream zstd(OutputStream out, boolean parallel) throws IOException {
@@ -89,35 +85,36 @@ final class ArchiveWriter implements Closeable {
     void addFound(Path file, RawPath name, BasicFileAttributes found) throws IOException {
         try {
             Map<String, Object> unix = Files.readAttributes(file, "unix:mode,uid,gid,nlink", NOFOLLOW_LINKS);
+            ExtendedAttributes attributes = ExtendedAttributes.of(file);
             if (found.isDirectory()) {
-                putEmpty(entry(name.bytes() + "/", TarConstants.LF_DIR, found, unix), new RawPath(""));
+                putEmpty(entry(name.bytes() + "/", TarConstants.LF_DIR, found, unix), new RawPath(""), attributes);
                 manifest.directory(name);
             } else if (found.isSymbolicLink()) {
                 RawPath target = RawPath.of(Files.readSymbolicLink(file));
-                putEmpty(entry(name.bytes(), TarConstants.LF_SYMLINK, found, unix), target);
+                putEmpty(entry(name.bytes(), TarConstants.LF_SYMLINK, found, unix), target, attributes);
                 manifest.symbolicLink(name, target);
             } else if (found.isRegularFile()) {
-                addFile(file, name, found, unix);
+                addFile(file, name, found, unix, attributes);
             }
         } catch (NoSuchFileException deleted) {
             // The file is gone, and no part of its entry has been written.
         }
     }
 
-    private void addFile(Path file, RawPath name, BasicFileAttributes found, Map<String, Object> unix)
+    private void addFile(Path file, RawPath name, BasicFileAttributes found, Map<String, Object> unix, ExtendedAttributes attributes)
             throws IOException {
         Inode inode = new Inode(found.fileKey(), found.size(), found.lastModifiedTime());
         int links = number(unix, "nlink");
         FirstName first = links > 1 ? linked.remove(inode) : null;
         if (first == null) {
             try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
-                if (!addPadded(in, name, found, unix)) {
+                if (!addPadded(in, name, found, unix, attributes)) {
                     throw new ShrunkException(file);
                 }
             }
             first = new FirstName(name, links);
         } else {
-            putEmpty(entry(name.bytes(), TarConstants.LF_LINK, found, unix), first.name());
+            putEmpty(entry(name.bytes(), TarConstants.LF_LINK, found, unix), first.name(), attributes);
             manifest.hardLink(name, first.name());
         }
         if (first.linksLeft() > 1 && linked.size() < MAX_OPEN_LINKS) {
@@ -130,11 +127,11 @@ final class ArchiveWriter implements Closeable {
      *
      * @return false if the file has shrunk; its entry is then filled with zeros
      */
-    boolean addPadded(InputStream in, RawPath name, BasicFileAttributes found, Map<String, Object> unix)
+    boolean addPadded(InputStream in, RawPath name, BasicFileAttributes found, Map<String, Object> unix, ExtendedAttributes attributes)
             throws IOException {
         TarArchiveEntry entry = entry(name.bytes(), TarConstants.LF_NORMAL, found, unix);
         entry.setSize(found.size());
-        tar.putArchiveEntry(entry);
+        tar.putArchiveEntry(entry, attributes);
         boolean whole = true;
         for (long left = found.size(); left > 0; ) {
             int wanted = (int) Math.min(buffer.length, left);
@@ -154,9 +151,9 @@ final class ArchiveWriter implements Closeable {
         return whole;
     }
 
-    private void putEmpty(TarArchiveEntry entry, RawPath target) throws IOException {
+    private void putEmpty(TarArchiveEntry entry, RawPath target, ExtendedAttributes attributes) throws IOException {
         entry.setLinkName(target.bytes());
-        tar.putArchiveEntry(entry);
+        tar.putArchiveEntry(entry, attributes);
         tar.closeArchiveEntry();
     }
 
@@ -178,7 +175,7 @@ final class ArchiveWriter implements Closeable {
         TarArchiveEntry entry = new TarArchiveEntry(Manifest.NAME);
         entry.setSize(Files.size(listFile));
         entry.setMode(0600);
-        tar.putArchiveEntry(entry);
+        tar.putArchiveEntry(entry, Manifest.ATTRIBUTES);
         Files.copy(listFile, tar);
         tar.closeArchiveEntry();
     }

@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.DiskSpace;
+import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.archive.ArchiveEntry;
@@ -25,14 +26,18 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Writes entries that have passed {@link EntryRules} into a private directory. It is empty but for links to empty directories, each of which
  * receives the top-level directory of its name.
  */
 final class Extractor implements EntrySink {
+    private static final int MAX_NOTES = 10;
+
     private final Path root;
     private final Destination ordinary;
     private final Map<Path, Destination> redirected = new HashMap<>();
@@ -49,13 +54,16 @@ final class Extractor implements EntrySink {
     /** Directories that their owner may not write to get their mode last, the innermost first. */
     private final Deque<Directory> restricted = new ArrayDeque<>();
 
+    /** The first entry that has refused each attribute. */
+    private final Map<String, RawPath> refusals = new TreeMap<>();
+
     private long files;
 
     private record Destination(Path directory, DiskSpace space) {}
 
     private record Directory(Path path, int mode, FileTime modified) {}
 
-    /** A backup keeps owners and exact modes. A release keeps the nine permission bits, and its owner may always write. */
+    /** A backup keeps owners, exact modes and extended attributes. A release keeps the nine permission bits, and its owner may always write. */
     Extractor(Path root, long diskFloorBytes, boolean backup) throws IOException {
         this.root = root;
         this.ordinary = new Destination(root, new DiskSpace(root, diskFloorBytes));
@@ -108,8 +116,10 @@ final class Extractor implements EntrySink {
                 }
             }
             case HARD_LINK -> hardLink(path, entry);
-            case SYMBOLIC_LINK ->
+            case SYMBOLIC_LINK -> {
                 restoreOwner(Files.createSymbolicLink(path, entry.target().toPath()), entry);
+                restoreAttributes(path, entry, entry.mode());
+            }
         }
     }
 
@@ -124,6 +134,16 @@ final class Extractor implements EntrySink {
             FileModes.set(directory.path(), directory.mode());
         }
         return files;
+    }
+
+    /** Says which attributes could not be set. */
+    List<String> notes() {
+        return refusals.entrySet().stream()
+                .limit(MAX_NOTES)
+                .map(refusal -> "the attribute " + new RawPath(refusal.getKey()) + " was not restored, first on "
+                        + refusal.getValue() + ", because the file system or the agent's rights do not allow it"
+                        + (refusal.getKey().equals(ExtendedAttributes.ACL) ? "; only their owner can use such files" : ""))
+                .toList();
     }
 
     private void dropLink(Path name) throws IOException {
@@ -159,6 +179,7 @@ final class Extractor implements EntrySink {
             Files.createDirectory(path);
         }
         int mode = restoreOwner(path, entry) ? entry.mode() : (entry.mode() & 0777) | 0700;
+        mode = restoreAttributes(path, entry, mode);
         FileModes.set(path, mode | 0700);
         if (backup) {
             open.push(new Directory(path, mode, entry.modified()));
@@ -194,7 +215,18 @@ final class Extractor implements EntrySink {
         files++;
         Files.setLastModifiedTime(path, entry.modified());
         // The mode comes last, because chown clears setuid and setgid.
-        FileModes.set(path, restoreOwner(path, entry) ? entry.mode() : (entry.mode() & 0777) | 0600);
+        int mode = restoreOwner(path, entry) ? entry.mode() : (entry.mode() & 0777) | 0600;
+        FileModes.set(path, restoreAttributes(path, entry, mode));
+    }
+
+    /** Returns the part of the mode that is safe with the attributes that could be set. */
+    private int restoreAttributes(Path path, ArchiveEntry entry, int mode) throws IOException {
+        if (!backup) {
+            return mode;
+        }
+        Set<String> refused = new ExtendedAttributes(entry.attributes()).applyTo(path);
+        refused.forEach(name -> refusals.putIfAbsent(name, entry.name()));
+        return ExtendedAttributes.safeMode(mode, refused);
     }
 
     /** Whether the path has its archived owner now. With another owner, its mode would mean something else. */

@@ -25,6 +25,9 @@ record FileStamp(Map<String, Object> unix) {
     /** After a power failure, a file may have new content and its old times. */
     private static final String BOOT = ProcessTable.bootId();
 
+    /** Keeps a backup from using a precopy that was made without extended attributes. */
+    private static final String FORMAT = "2";
+
     /** Empty unless the file still is the one that was found, and is a regular file with one name. */
     static Optional<FileStamp> of(Path file, BasicFileAttributes found) throws IOException {
         if (!found.isRegularFile()) {
@@ -55,7 +58,7 @@ record FileStamp(Map<String, Object> unix) {
     /** Identifies this state of the file under this name. Renaming a directory does not change the times of its files. */
     UUID key(RawPath name) {
         ByteBuffer hash =
-                ByteBuffer.wrap(Digests.sha256().digest((BOOT + unix.values() + name.bytes()).getBytes(ISO_8859_1)));
+                ByteBuffer.wrap(Digests.sha256().digest((FORMAT + BOOT + unix.values() + name.bytes()).getBytes(ISO_8859_1)));
         return new UUID(hash.getLong(), hash.getLong());
     }
 }

@@ -3,15 +3,20 @@ package dev.rota.agent.action.archive;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.rota.agent.file.Digests;
+import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.archive.RawPath;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;
+import java.util.Map;
 
 /** Writes the list of a backup's entries, one {@code sha256 size name} line each, and hashes it. */
 final class Manifest {
     /** The manifest's entry name in the archive. */
     static final String NAME = ".rota-manifest";
+
+    /** Those of the manifest's entry. They tell a backup of files without attributes from one that did not record any. */
+    static final ExtendedAttributes ATTRIBUTES = new ExtendedAttributes(Map.of("user.rota.attributes", "recorded"));
 
     private final OutputStream out;
     private final MessageDigest digest = Digests.sha256();

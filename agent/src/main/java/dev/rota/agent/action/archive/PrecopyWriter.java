@@ -6,6 +6,7 @@ import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.ExtendedAttributes;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,11 +83,12 @@ final class PrecopyWriter {
     void write(ArchiveWriter writer, DataOutputStream index) throws IOException {
         source.visitEntries(paths, (file, name, found) -> {
             Optional<FileStamp> stamp = settledStamp(file, found).filter(s -> devices.contains(s.device()));
-            Optional<InputStream> content =
-                    stamp.isPresent() && files < MAX_FILES ? open(file, found) : Optional.empty();
+            Optional<ExtendedAttributes> attributes =
+                    stamp.isPresent() && files < MAX_FILES ? attributes(file) : Optional.empty();
+            Optional<InputStream> content = attributes.isPresent() ? open(file, found) : Optional.empty();
             if (content.isPresent()) {
                 try (InputStream in = content.get()) {
-                    if (writer.addPadded(in, name, found, stamp.get().unix())) {
+                    if (writer.addPadded(in, name, found, stamp.get().unix(), attributes.get())) {
                         new Precopy.Copy(name, stamp.get().key(name)).write(index);
                         files++;
                     }
@@ -97,6 +99,14 @@ final class PrecopyWriter {
 
     private Optional<FileStamp> settledStamp(Path file, BasicFileAttributes found) throws IOException {
         return FileStamp.of(file, found).filter(stamp -> stamp.changedBefore(settled));
+    }
+
+    private static Optional<ExtendedAttributes> attributes(Path file) throws IOException {
+        try {
+            return Optional.of(ExtendedAttributes.of(file));
+        } catch (FileSystemException gone) {
+            return Optional.empty();
+        }
     }
 
     /** Opens the file that was found. Opening it by its path could read another, while a directory above it is swapped. */

@@ -43,6 +43,7 @@ public final class RestoreAction implements Action<Work.Restore> {
     private static final String REDIRECT = """
             for name; do unpack_beside "$(readlink -e "$to/$name")" "$fresh/$name" || exit 1; done
             """;
+    private static final String NOTE = "for note; do restore_note \"$note\" || exit 1; done";
     private static final String REPLACE = """
             for entry in "$fresh"/* "$fresh"/.[!.]* "$fresh"/..?*; do
               if [ -L "$entry" ] && ! is_unpacked "$entry"; then
@@ -90,10 +91,16 @@ public final class RestoreAction implements Action<Work.Restore> {
         } else if (!scratch) {
             staging.redirect(layout.origins());
         }
-        ArchiveRunner.run(
+        ArchiveJob.Result unpacked = ArchiveRunner.run(
                 ArchiveJob.of(
                         ArchiveJob.Operation.RESTORE, from, ArchiveJob.into(fresh, omitted), sha256, task.context()),
                 task.progress());
+        if (!unpacked.attributes().recorded()) {
+            staging.adoptAccessRules(layout.origins());
+        }
+        if (!unpacked.attributes().notes().isEmpty()) {
+            staging.run(NOTE, unpacked.attributes().notes(), task.deadline());
+        }
         FileSystemSync.sync(fresh);
         for (Path entry : entries(fresh)) {
             Path target = to.resolve(entry.getFileName());
@@ -129,6 +136,25 @@ public final class RestoreAction implements Action<Work.Restore> {
             if (!names.isEmpty()) {
                 run(REDIRECT, names, task.deadline());
             }
+        }
+
+        /** An entry replaces the path that the recipe archives under its name, or else that of {@code to}. */
+        void adoptAccessRules(List<Path> origins) throws IOException {
+            for (Path entry : entries(fresh)) {
+                Path current = origins.stream()
+                        .filter(origin -> origin.endsWith(entry.getFileName()))
+                        .findFirst()
+                        .orElse(to.resolve(entry.getFileName()));
+                if (Files.exists(current)) {
+                    CurrentAccessRules.adopt(isRedirected(entry) ? entry.toRealPath() : entry, current.toRealPath());
+                }
+            }
+        }
+
+        /** As {@code is_unpacked} in the script: any other link is content of the backup. */
+        private static boolean isRedirected(Path entry) throws IOException {
+            return Files.isSymbolicLink(entry)
+                    && Files.readSymbolicLink(entry).toString().matches("(?s)/.*\\.rota-replaced-.*/\\.unpacked-[^/]*");
         }
 
         void discard() throws ActionFailure, IOException, InterruptedException {

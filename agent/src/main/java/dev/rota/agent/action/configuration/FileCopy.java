@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileModes;
 import dev.rota.contract.Digest;
 import dev.rota.input.InputFiles;
@@ -35,13 +36,13 @@ import java.util.stream.Collectors;
  * @param real the path with all links resolved; empty if there is no such file
  * @param content one character for each byte; empty if the agent cannot read it
  */
-record FileCopy(String link, String real, int uid, int gid, int mode, Optional<String> content) {
+record FileCopy(String link, String real, int uid, int gid, int mode, Optional<String> content, ExtendedAttributes attributes) {
     static final int MAX_BYTES = 1 << 20;
 
     static FileCopy read(Path path) throws IOException {
         String link = Files.isSymbolicLink(path) ? Files.readSymbolicLink(path).toString() : "";
         if (!Files.isRegularFile(path)) {
-            return new FileCopy(link, "", 0, 0, 0, Optional.empty());
+            return new FileCopy(link, "", 0, 0, 0, Optional.empty(), ExtendedAttributes.NONE);
         }
         Path real = path.toRealPath();
         return new FileCopy(
@@ -52,7 +53,8 @@ record FileCopy(String link, String real, int uid, int gid, int mode, Optional<S
                 FileModes.of(real),
                 Files.isReadable(real)
                         ? Optional.of(new String(InputFiles.bytes(real, MAX_BYTES), StandardCharsets.ISO_8859_1))
-                        : Optional.empty());
+                        : Optional.empty(),
+ Files.isReadable(real) ? ExtendedAttributes.of(real) : ExtendedAttributes.NONE);
     }
 
     boolean exists() {
@@ -94,15 +96,20 @@ record FileCopy(String link, String real, int uid, int gid, int mode, Optional<S
                         ? rest
                         : merged.size() - (merged.get(merged.size() - 1).isEmpty() ? 1 : 0),
                 state);
-        return new FileCopy(link, real, uid, gid, mode, Optional.of(String.join("\n", merged)));
+        return new FileCopy(link, real, uid, gid, mode, Optional.of(String.join("\n", merged)), attributes);
+    }
+
+    FileCopy withAttributes(ExtendedAttributes others) {
+        return new FileCopy(link, real, uid, gid, mode, content, others);
     }
 
     private List<String> lines() {
         return List.of(content.orElse("").split("\n", -1));
     }
 
-    /** Writes in place, which keeps a file's ACL, security label and bind mounts. */
+    /** Writes in place, which keeps a file's bind mounts. An ACL that it has stays, because that may have been narrowed since this copy. */
     void write(Path file, StandardOpenOption creation) throws IOException {
+        boolean keepsAttributes = Files.exists(file, NOFOLLOW_LINKS) && ExtendedAttributes.of(file).hasAcl();
         try (FileChannel out = FileChannel.open(
                 file,
                 Set.of(creation, StandardOpenOption.WRITE, NOFOLLOW_LINKS),
@@ -113,9 +120,10 @@ record FileCopy(String link, String real, int uid, int gid, int mode, Optional<S
                 Files.setAttribute(file, "unix:uid", uid, NOFOLLOW_LINKS);
                 Files.setAttribute(file, "unix:gid", gid, NOFOLLOW_LINKS);
             }
-            if (FileModes.of(file) != mode) {
+            int safeMode = keepsAttributes ? mode : ExtendedAttributes.safeMode(mode, attributes.applyTo(file));
+            if (FileModes.of(file) != safeMode) {
                 Files.getFileAttributeView(file, PosixFileAttributeView.class, NOFOLLOW_LINKS)
-                        .setPermissions(FileModes.permissions(mode));
+                        .setPermissions(FileModes.permissions(safeMode));
             }
             out.force(true);
         }

@@ -1,6 +1,7 @@
 package dev.rota.agent.action.configuration;
 
 import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.contract.Version;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -86,6 +87,15 @@ record Snapshot(
             out.writeInt(copy.content().map(String::length).orElse(-1));
             out.writeBytes(copy.content().orElse(""));
         }
+        // They come last, where a reader that does not know them ignores them.
+        for (FileCopy copy : files.values()) {
+            out.writeInt(copy.attributes().values().size());
+            for (Map.Entry<String, String> attribute : copy.attributes().values().entrySet()) {
+                out.writeUTF(attribute.getKey());
+                out.writeInt(attribute.getValue().length());
+                out.writeBytes(attribute.getValue());
+            }
+        }
         out.writeLong(checksum(bytes.toByteArray(), bytes.size()));
         DurableFiles.write(file, bytes.toByteArray());
     }
@@ -109,9 +119,22 @@ record Snapshot(
             }
             all.files.put(
                     path,
-                    new FileCopy(in.readUTF(), in.readUTF(), in.readInt(), in.readInt(), in.readInt(), content(in)));
+                    new FileCopy(in.readUTF(), in.readUTF(), in.readInt(), in.readInt(), in.readInt(), content(in), ExtendedAttributes.NONE));
+        }
+        if (in.available() > Long.BYTES) {
+            for (Map.Entry<String, FileCopy> entry : all.files.entrySet()) {
+                entry.setValue(entry.getValue().withAttributes(attributes(in)));
+            }
         }
         return Optional.of(all);
+    }
+
+    private static ExtendedAttributes attributes(DataInputStream in) throws IOException {
+        Map<String, String> values = new TreeMap<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            values.put(in.readUTF(), content(in).orElse(""));
+        }
+        return new ExtendedAttributes(values);
     }
 
     private static Optional<String> content(DataInputStream in) throws IOException {

@@ -157,12 +157,12 @@ await_lock() {
 # rpm replaces an edited configuration file unless the package marks it "noreplace".
 save_package_settings() {
     { rpm -V --nodeps --noscripts "${names[@]/:/.}" || true; } | sed -nE 's,^(..5.{6}|.M.{7}|....L....) +c /,,p' |
-        tar -C / --no-recursion --verbatim-files-from --selinux -cf "$1/configuration.tar" -T -
+        tar -C / --no-recursion --verbatim-files-from --acls --xattrs --selinux -cf "$1/configuration.tar" -T -
 }
 
 restore_package_settings() {
     local name lock
-    tar -C / --selinux -xpf "$1/configuration.tar"
+    tar -C / --acls --xattrs --xattrs-include='*' --selinux -xpf "$1/configuration.tar"
     for name in $(locked_names); do
         [[ " ${names[*]} " == *" $name "* ]] || continue
         lock=$(rpm -q --qf '%{NAME}-%{EPOCHNUM}:%{VERSION}-%{RELEASE}.*\n' "$name" | tail -n 1) || continue

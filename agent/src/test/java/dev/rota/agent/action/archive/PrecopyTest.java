@@ -318,7 +318,7 @@ class PrecopyTest {
 
     private static ArchiveEntry entry(ArchiveEntry.Kind kind, String name, String target) {
         return new ArchiveEntry(
-                kind, new RawPath(name), new RawPath(target), 0600, FileTime.fromMillis(0), Optional.empty(), false);
+                kind, new RawPath(name), new RawPath(target), 0600, FileTime.fromMillis(0), Optional.empty(), false, Map.of());
     }
 
     private void largeFiles() throws IOException, InterruptedException {
