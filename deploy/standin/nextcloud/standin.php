@@ -82,6 +82,11 @@ function about(string $directory): array
     return [$version[1] ?? '', (int) ($majors[1] ?? 0), (int) ($majors[2] ?? 0)];
 }
 
+function storeEnabled(): bool
+{
+    return isset(config()['appstore']) && (config()['appstoreenabled'] ?? true);
+}
+
 function compatible(string $directory): bool
 {
     [, $first, $last] = about($directory);

@@ -148,6 +148,39 @@ class NextcloudAnswersIT {
     }
 
     @Test
+    void anAppThatWouldStayOffIsNamedBeforeTheStop() throws IOException, InterruptedException {
+        String title = "the enabled apps exist for the new major release";
+        String shipped = "releases/31.0.1/nextcloud/core/shipped.json";
+        values.put("releases", directory.resolve("releases").toString());
+        values.put("release.version", "31.0.1");
+        commands.write(shipped, "{\"shippedApps\": [\"files\"]}");
+        assertThat(execute(Phase.CHECK, title).orThrow("without Nextcloud's own code"))
+                .contains("the app store cannot be asked for newer versions of mail");
+        commands.write(
+                "cloud/lib/base.php",
+                Files.readString(commands.site().repository().resolve("deploy/standin/nextcloud/base.php")));
+
+        set("rota_without", "mail", "30");
+        Outcome refused = execute(Phase.CHECK, title);
+        assertThat(refused.exit()).isEqualTo(1);
+        assertThat(refused.output())
+                .contains("has no version that does: mail.", "occ config:app:set rota_without mail --value=31");
+
+        commands.write("store/mail/appinfo/info.xml", "<nextcloud min-version=\"31\" max-version=\"31\"/>");
+        assertThat(execute(Phase.CHECK, title).orThrow("with a version in the store")).isBlank();
+
+        configure("'appstoreenabled' => false");
+        assertThat(execute(Phase.CHECK, title).output()).contains("is off or cannot be reached: mail.");
+        for (String list : List.of("rota_without", "rota_wait")) {
+            set(list, "mail", "31");
+            assertThat(execute(Phase.CHECK, title).orThrow(list)).isBlank();
+            set(list, "mail", "30");
+        }
+        commands.write(shipped, "{\"shippedApps\": [\"mail\"]}");
+        assertThat(execute(Phase.CHECK, title).orThrow("when the release ships it")).isBlank();
+    }
+
+    @Test
     void anErrorIsNotKeptAsWhoRunsBackgroundJobs() throws IOException, InterruptedException {
         assertThat(whateverFails(Phase.DRAIN, "record the background job mode")).contains("reloads/jobs:webcron");
     }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Both ways out of the hold that a crashing app causes, on two app servers of the stand-in with local edits. */
+/** The ways out of the holds that a crashing or outdated app causes, on two app servers of the stand-in. */
 @Tag("web")
 class NextcloudBrokenAppIT {
     private static final String NEXT = "26.0.13";
@@ -43,6 +43,27 @@ class NextcloudBrokenAppIT {
             scene.assertRuns(NEXT);
             assertFiles(cloud, 26, 25);
             assertThat(scene.rota("logs", "cloud").output()).contains("calendar is still disabled");
+        }
+    }
+
+    @Test
+    void anAppWithoutANewVersionHoldsWhileTheServiceIsOpenAndThenWhileItIsClosed(@TempDir Path directory)
+            throws IOException, InterruptedException {
+        try (var scene = new StandinScene<>(directory, "nextcloud", 2, NextcloudProduct::new)) {
+            NextcloudProduct cloud = scene.product();
+            cloud.offerCalendar("4.3.0", 26, 26);
+            assertThat(scene.applyUntilHeld(scene.plan("27.1.11"), "check"))
+                    .contains("do not support Nextcloud 27", "rota_without calendar --value=27");
+            scene.assertRuns(NEXT);
+
+            cloud.occ("n1", "config:app:set", "rota_wait", "calendar", "--value=27");
+            assertThat(scene.retryUntilHeld("migrate")).contains("were enabled and are not now: calendar.");
+            assertThat(cloud.put("key", "value")).isFalse();
+
+            cloud.offerCalendar("5.0.0", 27, 27);
+            scene.answer("retry", StandinScene.DONE);
+            scene.assertRuns("27.1.11");
+            assertThat(cloud.data()).contains("('calendar','enabled','yes')").doesNotContain("rota_upgrade");
         }
     }
 

@@ -163,6 +163,7 @@ class NextcloudIT {
         writeFiles("before");
         // It is brought up to date only where the upgrade runs.
         cloud().offerCalendar("4.5.0", 26, 26);
+        cloud().occ("n1", "config:app:set", "rota_without", "calendar", "--value=27");
         cloud().startLoad();
         assertThat(scene.applyWhileEveryPhaseFails(scene.plan(LAST, "--again", "the column is gone")))
                 .containsExactly(

@@ -91,6 +91,10 @@ class NextcloudRealIT {
         sh("occ app:enable crashing");
 
         rota("apply --wait " + plan, HELD);
+        assertThat(rota("why cloud --all", DONE)).contains("these apps do not support Nextcloud", "outdated");
+        sh("occ config:app:set rota_without outdated --value=" + target.replaceFirst("\\..*", ""));
+        rota("rollouts retry cloud", DONE);
+        rota("rollouts watch cloud", HELD);
         assertThat(rota("why cloud --all", DONE))
                 .contains("the login page answers 500", "Apps enabled again: crashing, working.")
                 .containsPattern("last error in \\S+/nextcloud.log, at \\S+ Class Incomplete");

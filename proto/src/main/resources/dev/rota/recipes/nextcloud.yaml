@@ -246,6 +246,10 @@ phases:
       - title: the new release supports the database server
         run: [sh, "${script.backups}", supported, "${database}", "${database_name}", "${database_password}", "${release.version}"]
         unless: [{run: ["${php}", -r, 'exit((int) ((int) $argv[1] > (int) $argv[2]));', --, "${release.version}", "${release.previous}"]}]
+      - title: the enabled apps exist for the new major release
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", ahead, "${release.version}", "${script.config}", "",
+              "${releases}/${release.version}/nextcloud/core/shipped.json"]
+        unless: [{run: [sh, -c, '[ "$${0%%.*}" -le "$${1%%.*}" ]', "${release.version}", "${release.previous}"]}]
       - title: the database has no copy of a table
         when: {database: mysql}
         run: [sh, "${script.backups}", copies, "${database}", "${database_name}", "${database_password}"]
@@ -420,6 +424,8 @@ phases:
         compose: {do: unfence}
       - title: enable apps that an abandoned upgrade disabled
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", resume, "", "", ""]
+      - title: the apps that were enabled are enabled
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", reopen, "", "", ""]
       - title: end maintenance mode and check the login page
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.login}", open, "${script.probe}", "${url}", "${state.dir}", "${script.apps}"]
         until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^maintenance off$, ^no upgrade pending$]}]
@@ -560,7 +566,7 @@ rehearsal:
         run: ["${php}", "${root}/occ", upgrade, --no-interaction]
         exit: [0, 2]
       - title: enable the compatible apps again
-        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", back, "${rollout.id}", "", ""]
+        run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", rehearse, "${rollout.id}", "", ""]
   start:
     within: 5m
     do:

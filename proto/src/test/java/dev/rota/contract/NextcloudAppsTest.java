@@ -16,6 +16,7 @@ class NextcloudAppsTest {
     private static final String ASIDE = "disable third-party apps for a major upgrade";
     private static final String RESUME = "enable apps that an abandoned upgrade disabled";
     private static final String BACK = "enable the compatible apps again";
+    private static final String REOPEN = "the apps that were enabled are enabled";
     private static final String STAFF = "[\"staff\",\"board of five\"]";
 
     @TempDir
@@ -49,6 +50,9 @@ class NextcloudAppsTest {
                   "app:getpath "*) echo "$PWD/code-of/$3" ;;
                   "config:list rota") for app in rota/*; do [ ! -e "$app" ] || echo "${app#*/} $(cat "$app")"; done | object apps ;;
                   "config:app:set rota") echo "${5#--value=}" >"rota/$4" ;;
+                  "config:app:set rota_"*) echo "${5#--value=}" >"$3.$4" ;;
+                  "config:app:get rota_"*) cat "$3.$4" 2>/dev/null || echo "${5#--default-value=}" ;;
+                  "config:app:delete rota_"*) rm "$3.$4" ;;
                   "config:app:set "*) echo "${5#--value=}" >"apps/$3" ;;
                   "config:app:get settings") cat store-failed 2>/dev/null || echo 0 ;;
                   "config:app:get "*) cat "apps/$3" ;;
@@ -78,8 +82,45 @@ class NextcloudAppsTest {
         return ended.output();
     }
 
+    private void giveUpMail(int major) throws IOException {
+        cloud.text("rota_without.mail", major + "\n");
+    }
+
+    private void assertHolds(String rollout, Phase phase, String title) throws IOException, InterruptedException {
+        Ended ended = cloud.with("rollout.id", rollout).run(phase, title);
+        assertThat(ended.asWanted()).as(ended.output()).isFalse();
+        assertThat(ended.output()).contains("are not now: mail.", "'occ config:app:set rota_without mail --value=31'");
+    }
+
+    @Test
+    void theServiceDoesNotReopenWithoutOneUnlessItWasNamedForThisMajor() throws IOException, InterruptedException {
+        upgrade("cloud-7", Phase.DRAIN, NOTE);
+        upgrade("cloud-7", Phase.INSTALL, ASIDE);
+        cloud.text("installed", "31.0.1.1\n");
+        giveUpMail(30);
+        assertHolds("cloud-7", Phase.MIGRATE, BACK);
+        // Neither skipping that step nor a restart after an abort opens it.
+        assertHolds("cloud-7", Phase.UNDRAIN, REOPEN);
+        upgrade("cloud-8", Phase.DRAIN, NOTE);
+        assertHolds("cloud-8", Phase.UNDRAIN, REOPEN);
+
+        giveUpMail(31);
+        upgrade("cloud-7", Phase.MIGRATE, BACK);
+        upgrade("cloud-7", Phase.UNDRAIN, REOPEN);
+
+        // It was not enabled before the next hop, which therefore does not ask again.
+        upgrade("cloud-7", Phase.DRAIN, NOTE);
+        upgrade("cloud-7", Phase.INSTALL, ASIDE);
+        cloud.text("installed", "32.0.1.1\n");
+        upgrade("cloud-7", Phase.MIGRATE, BACK);
+        upgrade("cloud-7", Phase.UNDRAIN, REOPEN);
+        assertHas("calendar", STAFF);
+        assertHas("mail", "no");
+    }
+
     @Test
     void theyAreOffDuringAnUpgradeAndComeBackToWhomHadThem() throws IOException, InterruptedException {
+        giveUpMail(30);
         upgrade("cloud-7", Phase.DRAIN, NOTE);
         // The second is another try after one that broke off while it switched them on again.
         for (int i = 0; i < 2; i++) {
@@ -99,6 +140,7 @@ class NextcloudAppsTest {
 
     @Test
     void oneThatIsNotReadyForTheNextMajorMayBeForTheOneAfter() throws IOException, InterruptedException {
+        giveUpMail(30);
         upgrade("cloud-7", Phase.DRAIN, NOTE);
         upgrade("cloud-7", Phase.INSTALL, ASIDE);
         upgrade("cloud-7", Phase.MIGRATE, BACK);
@@ -120,6 +162,7 @@ class NextcloudAppsTest {
         cloud.with("release.version", "29.0.9");
         assertThat(cloud.leftOut(Phase.INSTALL, ASIDE)).isTrue();
         // The upgrade itself may switch one off.
+        giveUpMail(30);
         upgrade("cloud-7", Phase.DRAIN, NOTE);
         has("mail", "no");
         upgrade("cloud-7", Phase.MIGRATE, BACK);
@@ -157,6 +200,7 @@ class NextcloudAppsTest {
 
     @Test
     void whatAnUpgradeHasLeftOffIsOfferedWhenItIsReady() throws IOException, InterruptedException {
+        giveUpMail(30);
         upgrade("cloud-7", Phase.DRAIN, NOTE);
         upgrade("cloud-7", Phase.INSTALL, ASIDE);
         upgrade("cloud-7", Phase.MIGRATE, BACK);

@@ -123,6 +123,7 @@ public final class NextcloudProduct implements Product {
 
     @Override
     public void prepare() throws IOException, InterruptedException, Unavailable {
+        offerCalendar("4.3.0", 26, 27);
         tools.prepare();
         releases = Releases.build(site);
         database.start();

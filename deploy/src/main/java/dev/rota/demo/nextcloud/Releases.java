@@ -52,6 +52,7 @@ final class Releases {
             }
             archive.text("nextcloud/status.php", "<?php\nrequire __DIR__ . '/index.php';\n");
             archive.file("nextcloud/lib/standin.php", standin.resolve("standin.php"));
+            archive.file("nextcloud/lib/base.php", standin.resolve("base.php"));
             archive.text("nextcloud/lib/versioncheck.php", """
                     <?php
                     if (PHP_VERSION_ID < %1$d) {

@@ -5,6 +5,7 @@
 # shellcheck disable=SC3013 # every Linux shell has test -ef
 # Apps of a Nextcloud: apps COMMAND KEPT NAMES ARTIFACT [DONE HOP]
 # During an upgrade KEPT is the rollout, and a setting of an app "rota" in the database records for whom each third-party app was enabled: yes is everybody.
+# The operator names apps, each for one major release, in two more: rota_without may stay disabled, and rota_wait is supplied manually.
 command=$1 kept=$2 names=$3 artifact=$4 done=$5 hop=$6
 
 # NAME VERSION of each app that is enabled.
@@ -38,13 +39,49 @@ give() { has=$(who_has "$1") && { [ "$has" = "$2" ] || occ config:app:set "$1" e
 # maintenance mode, would mean everybody; admin is always there.
 set_up() { if [ "$2" = yes ]; then occ app:enable "$1"; else occ app:enable "$1" --groups=admin; fi; }
 switch_on() { { ! is_off "$1" || set_up "$1" "$2"; } && give "$1" "$2" || fail "cannot enable $1 for $2"; }
-# The plan has asked about the login apps that declare themselves incompatible, but not about one that fails although it does not.
-require_without_login() {
-  path=$(answer "/.*/$1" occ app:getpath "$1" 2>/dev/null) && info=$(tr -d '\n' <"$path/appinfo/info.xml") && now=$(installed_version) || return 0
-  newest=$(printf '%s\n' "$info" | sed -n 's/.*<nextcloud[^>]*max-version=.\([0-9]*\).*/\1/p')
-  case $info in *'<authentication'*) [ "${newest:-${now%%.*}}" -lt "${now%%.*}" ] ||
-    fail "$1 cannot be enabled again, so its users could not log in; fix that, or accept it with 'occ config:app:delete rota $1', and retry" ;;
-  esac
+# The apps that were enabled when the service closed, until it opens again. The list outlasts an aborted rollout.
+required() { said=$(answer 'apps( .*)?' occ config:app:get rota_upgrade required --default-value=apps) && echo "${said#apps}"; }
+# unnamed LIST MAJOR APP...: those that the operator has not put on that list for that major release.
+unnamed() (
+  list=$1 major=$2
+  shift 2
+  for app; do
+    named=$(answer '[0-9]+(\.[0-9.]+)?' occ config:app:get "$list" "$app" --default-value=0) || exit 1
+    [ "${named%%.*}" = "$major" ] || printf '%s ' "$app"
+  done
+)
+# naming LIST MAJOR APP...: the command that puts an app on the list.
+naming() { echo "'occ config:app:set $1 $([ $# = 3 ] && echo "$3" || echo APP) --value=$2'"; }
+# An app that is off may be the one that restricts access or checks logins.
+# shellcheck disable=SC2086 # lists of names
+require_enabled() {
+  wanted=$(required) || fail "occ cannot report which apps were enabled"
+  [ -n "$wanted" ] || return 0
+  now=$(enabled) || fail "occ cannot list the apps"
+  off=$(for app in $wanted; do printf '%s\n' "$now" | grep -q "^$app " || echo "$app"; done)
+  [ -n "$off" ] || return 0
+  version=$(installed_version) && off=$(unnamed rota_without "${version%%.*}" $off) || fail "occ cannot report which apps may stay disabled"
+  [ -z "$off" ] || fail "Nextcloud stays in maintenance mode, because these apps were enabled and are not now: ${off% }." \
+    "Install a compatible version on every app server and enable it, or go on without the app: $(naming rota_without "${version%%.*}" $off). Then retry"
+}
+# outdated RELEASE CONFIG-SCRIPT SHIPPED-LIST: the enabled apps that do not support that release, and that it does not ship.
+outdated() {
+  now=$(enabled --shipped=false) && found=$("$php" "$2" "$root" facts </dev/null) || return
+  old=$(printf '%s\n' "$found" | sed -n 's/^app=//p' | while IFS='|' read -r app newest _; do
+    if [ -n "$newest" ] && [ "${newest%%.*}" -lt "${1%%.*}" ] && printf '%s\n' "$now" | grep -q "^$app "; then echo "$app"; fi
+  done)
+  [ -n "$old" ] || return 0
+  shipped=$("$php" -r 'echo "\n", implode("\n", json_decode(file_get_contents($argv[1]), true)["shippedApps"]), "\n";' -- "$3" </dev/null) || return
+  printf '%s\n' "$old" | grep -vxF -e "$shipped" || true
+}
+# offered RELEASE: the apps that the app store has for it. No occ command tells that; Nextcloud's update page asks in the same way.
+offered() {
+  answer 'offered:.*' "$php" -r 'define("OC_CONSOLE", 1);
+    require "$argv[1]/lib/base.php";
+    ini_set("memory_limit", "-1");
+    $store = OC::$server->get(OC\App\AppStore\Fetcher\AppFetcher::class);
+    $store->setVersion($argv[2], "future-apps.json", false);
+    echo "\noffered: ", implode(" ", array_column($store->get(), "id")), " \n";' -- "$root" "$1" </dev/null
 }
 old_code() {
   path=$(cat "$kept/$1.path") || exit 1
@@ -67,8 +104,27 @@ case $command in
       tar -C "$path" --xattrs --xattrs-include='*' --exclude='.rota-replaced-*' -cf "$kept/apps-$number.tar" . && readlink -e "$path" >"$kept/apps-$number.path" || exit 1
     done || fail "the apps cannot be saved"
     ;;
+  ahead)
+    # apps ahead RELEASE CONFIG-SCRIPT "" SHIPPED-LIST
+    release=$kept major=${kept%%.*}
+    old=$(outdated "$release" "$names" "$done") || fail "cannot find out which apps support Nextcloud $major"
+    # shellcheck disable=SC2086 # lists of names
+    old=$(unnamed rota_without "$major" $old) && old=$(unnamed rota_wait "$major" $old) || fail "occ cannot report which apps may stay disabled"
+    [ -n "$old" ] || exit 0
+    store=$(offered "$release") ||
+      { echo "warning: the app store cannot be asked for newer versions of ${old% }; the rollout holds in maintenance mode if it has none" && exit; }
+    lacking=$(for app in $old; do case $store in *" $app "*) ;; *) printf '%s ' "$app" ;; esac done)
+    case $store in 'offered:  ') cause='is off or cannot be reached' ;; *) cause='has no version that does' ;; esac
+    # shellcheck disable=SC2086 # a list of names
+    [ -z "$lacking" ] || fail "these apps do not support Nextcloud $major, and the app store $cause: ${lacking% }." \
+      "To upgrade without an app, run $(naming rota_without "$major" $lacking); to install it yourself in maintenance mode, run" \
+      "$(naming rota_wait "$major" $lacking). Then retry"
+    ;;
   note)
-    apps=$(enabled --shipped=false) || fail "occ cannot list the apps"
+    apps=$(enabled --shipped=false) && wanted=$(required) || fail "occ cannot list the apps"
+    # shellcheck disable=SC2086 # a list of names
+    wanted=$(printf '%s\n' $wanted "$apps" | awk 'NF && !seen[$1]++ { printf " %s", $1 }')
+    [ -z "$wanted" ] || occ config:app:set rota_upgrade required --value="apps$wanted" || fail "cannot record the enabled apps"
     for app in $(printf '%s\n' "$apps" | cut -d ' ' -f 1); do
       who=$(who_has "$app") && occ config:app:set rota "$app" --value="$kept - $who" || fail "occ cannot report whether $app is enabled"
     done
@@ -89,7 +145,7 @@ case $command in
       [ "$version" != "$now" ] || give "$app" "$who" || exit 1
     done
     ;;
-  back)
+  back | rehearse)
     known=$(remembered) || fail "occ cannot report which apps were enabled"
     printf '%s\n' "$known" | while read -r app rollout _ who; do
       # What an earlier upgrade has left off, a reload offers.
@@ -97,10 +153,16 @@ case $command in
       if is_off "$app"; then
         # Without the app store it stays what it is, and may be ready all the same.
         occ app:update "$app"
-        set_up "$app" "$who" || { require_without_login "$app"; continue; }
+        set_up "$app" "$who" || continue
       fi
       give "$app" "$who" || fail "cannot enable $app for $who"
-    done
+    done || exit 1
+    # The other app servers adopt the apps afterwards. A rehearsal has no app store, and lists the apps in its report.
+    [ "$command" = rehearse ] || require_enabled
+    ;;
+  reopen)
+    require_enabled
+    [ -z "$wanted" ] || occ config:app:delete rota_upgrade required || fail "cannot clear the record of the enabled apps"
     ;;
   suspects)
     # The records last until cleanup, so every app server can name the apps when its login page fails.

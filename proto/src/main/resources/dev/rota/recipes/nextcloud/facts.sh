@@ -39,7 +39,7 @@ fi
   $1 == "enabled" { enabled[$2] }
   $1 == "remembered" { remembered[$2] }
   $1 == "app" { split($2, fields, "|") }
-  $1 == "app" && (fields[1] in enabled) && fields[2] != "" { print "add_on=" $2 }
+  $1 == "app" && (fields[1] in enabled) && fields[2] != "" { print "add_on=" fields[1] "|" fields[2] "|" }
   $1 == "app" && !(fields[1] in enabled) && (fields[1] in remembered) {
     print "warning=the app " fields[1] " has been disabled since an upgrade" (fields[3] ? ", so its users cannot log in" : "") \
       "; install a compatible version and enable it, or remove it"
