@@ -154,7 +154,10 @@ if need_jdk; then
   fi
   case $chosen in
     lint | quick | smoke | 'quick smoke') ;;
-    *) check "bubblewrap and iproute2, for rehearsals" "$install" "bwrap ip" bubblewrap iproute2 ;;
+    *)
+      check "bubblewrap and iproute2, for rehearsals" "$install" "bwrap ip" bubblewrap iproute2
+      check "acl and attr, for the tests of backups" "$install" "setfacl setfattr" acl attr
+      ;;
   esac
   if among soak "$chosen"; then
     check "Chromium, for the console" "$install" "chromium chromedriver" chromium chromium-driver

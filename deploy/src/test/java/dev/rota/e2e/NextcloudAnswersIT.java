@@ -167,7 +167,8 @@ class NextcloudAnswersIT {
                 .contains("has no version that does: mail.", "occ config:app:set rota_without mail --value=31");
 
         commands.write("store/mail/appinfo/info.xml", "<nextcloud min-version=\"31\" max-version=\"31\"/>");
-        assertThat(execute(Phase.CHECK, title).orThrow("with a version in the store")).isBlank();
+        assertThat(execute(Phase.CHECK, title).orThrow("with a version in the store"))
+                .isBlank();
 
         configure("'appstoreenabled' => false");
         assertThat(execute(Phase.CHECK, title).output()).contains("is off or cannot be reached: mail.");
@@ -177,7 +178,8 @@ class NextcloudAnswersIT {
             set(list, "mail", "30");
         }
         commands.write(shipped, "{\"shippedApps\": [\"mail\"]}");
-        assertThat(execute(Phase.CHECK, title).orThrow("when the release ships it")).isBlank();
+        assertThat(execute(Phase.CHECK, title).orThrow("when the release ships it"))
+                .isBlank();
     }
 
     @Test

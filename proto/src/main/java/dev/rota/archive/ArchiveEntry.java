@@ -14,7 +14,14 @@ import java.util.Optional;
  * @param attributes the extended ones, by name; both have one character for each byte
  */
 public record ArchiveEntry(
-        Kind kind, RawPath name, RawPath target, int mode, FileTime modified, Optional<Owner> owner, boolean paxName, Map<String, String> attributes) {
+        Kind kind,
+        RawPath name,
+        RawPath target,
+        int mode,
+        FileTime modified,
+        Optional<Owner> owner,
+        boolean paxName,
+        Map<String, String> attributes) {
     /** The kinds of entry that can be unpacked. */
     public enum Kind {
         FILE,

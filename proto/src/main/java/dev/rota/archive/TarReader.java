@@ -124,7 +124,7 @@ final class TarReader extends TarArchiveInputStream {
                 entry.getLastModifiedTime(),
                 Optional.of(new ArchiveEntry.Owner((int) entry.getLongUserId(), (int) entry.getLongGroupId())),
                 values.containsKey("path") || values.containsKey("linkpath"),
- PaxAttributes.in(values));
+                PaxAttributes.in(values));
     }
 
     private static RawPath name(TarArchiveEntry entry, Map<String, String> values) {

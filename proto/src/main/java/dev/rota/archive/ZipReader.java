@@ -101,7 +101,8 @@ final class ZipReader {
             RawPath target = RawPath.of(
                     kind == Kind.SYMBOLIC_LINK ? content.readNBytes(EntryRules.MAX_TARGET_BYTES + 1) : new byte[0]);
             rules.accept(
-                    new ArchiveEntry(kind, name, target, mode, entry.getLastModifiedTime(), Optional.empty(), false, Map.of()),
+                    new ArchiveEntry(
+                            kind, name, target, mode, entry.getLastModifiedTime(), Optional.empty(), false, Map.of()),
                     content);
             content.transferTo(OutputStream.nullOutputStream());
             if (content.getChecksum().getValue() != entry.getCrc()) {

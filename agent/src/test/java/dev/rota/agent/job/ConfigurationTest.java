@@ -13,6 +13,7 @@ import dev.rota.agent.action.configuration.ConfigurationSteps;
 import dev.rota.agent.action.configuration.LocalConfiguration;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.Phase;
@@ -22,12 +23,14 @@ import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -196,6 +199,24 @@ class ConfigurationTest {
         assertThat(FileModes.of(rejected(secret))).isEqualTo(0600);
         assertThat(FileModes.of(root.resolve("data/configuration/rejected"))).isEqualTo(0700);
         assertThat(rejected(link).toRealPath()).isEqualTo(root.resolve("first/key.pem"));
+    }
+
+    @Test
+    void aFileThatHasLostItsAclGetsItBack() throws IOException, InterruptedException {
+        // The owner and user 34 may read and write; the group and others may not.
+        byte[] rules = HexFormat.of()
+                .parseHex("0200000001000600ffffffff020006002200000004000000ffffffff10000600ffffffff20000000ffffffff");
+        ExtendedAttributes acl =
+                new ExtendedAttributes(Map.of(ExtendedAttributes.ACL, new String(rules, StandardCharsets.ISO_8859_1)));
+        assumeTrue(acl.applyTo(main).isEmpty(), "needs a file system with ACLs");
+        new LocalConfiguration(contextOf(RECIPE), line -> {}).accept(release);
+        Files.delete(main);
+        Files.writeString(main, "size 2\n");
+
+        done("reload", order -> order.setActivation("reload").setLastGood(true));
+
+        assertThat(FileModes.of(main)).isEqualTo(0660);
+        assertThat(ExtendedAttributes.of(main).values()).containsAllEntriesOf(acl.values());
     }
 
     @Test

@@ -104,7 +104,12 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
                 sizes.put(new RawPath(URLDecoder.decode(words[2], UTF_8)).toPath(), Long.parseLong(words[1]));
             case ArchiveWorker.RECORDED -> attributesRecorded = Boolean.parseBoolean(words[1]);
             case ArchiveWorker.NOTED -> notes.add(URLDecoder.decode(words[2], UTF_8));
-            case ArchiveWorker.DONE -> result = new ArchiveJob.Result(words[2], Long.parseLong(words[1]), sizes, new ArchiveJob.Attributes(attributesRecorded, notes));
+            case ArchiveWorker.DONE ->
+                result = new ArchiveJob.Result(
+                        words[2],
+                        Long.parseLong(words[1]),
+                        sizes,
+                        new ArchiveJob.Attributes(attributesRecorded, notes));
             case ArchiveWorker.FAILED ->
                 failure = new ActionFailure(StepCode.valueOf(words[1]), URLDecoder.decode(words[2], UTF_8));
             default -> {

@@ -101,7 +101,8 @@ final class ArchiveWriter implements Closeable {
         }
     }
 
-    private void addFile(Path file, RawPath name, BasicFileAttributes found, Map<String, Object> unix, ExtendedAttributes attributes)
+    private void addFile(
+            Path file, RawPath name, BasicFileAttributes found, Map<String, Object> unix, ExtendedAttributes attributes)
             throws IOException {
         Inode inode = new Inode(found.fileKey(), found.size(), found.lastModifiedTime());
         int links = number(unix, "nlink");
@@ -127,7 +128,12 @@ final class ArchiveWriter implements Closeable {
      *
      * @return false if the file has shrunk; its entry is then filled with zeros
      */
-    boolean addPadded(InputStream in, RawPath name, BasicFileAttributes found, Map<String, Object> unix, ExtendedAttributes attributes)
+    boolean addPadded(
+            InputStream in,
+            RawPath name,
+            BasicFileAttributes found,
+            Map<String, Object> unix,
+            ExtendedAttributes attributes)
             throws IOException {
         TarArchiveEntry entry = entry(name.bytes(), TarConstants.LF_NORMAL, found, unix);
         entry.setSize(found.size());

@@ -56,7 +56,9 @@ final class EntrySelection implements EntrySink {
             Kind kind = name.equals(names.get(0)) ? file.kind() : Kind.HARD_LINK;
             RawPath target = name.equals(names.get(0)) ? file.target() : names.get(0);
             sink.accept(
-                    new ArchiveEntry(kind, name, target, file.mode(), file.modified(), file.owner(), false, file.attributes()), content);
+                    new ArchiveEntry(
+                            kind, name, target, file.mode(), file.modified(), file.owner(), false, file.attributes()),
+                    content);
         }
     }
 

@@ -142,7 +142,9 @@ final class Extractor implements EntrySink {
                 .limit(MAX_NOTES)
                 .map(refusal -> "the attribute " + new RawPath(refusal.getKey()) + " was not restored, first on "
                         + refusal.getValue() + ", because the file system or the agent's rights do not allow it"
-                        + (refusal.getKey().equals(ExtendedAttributes.ACL) ? "; only their owner can use such files" : ""))
+                        + (refusal.getKey().equals(ExtendedAttributes.ACL)
+                                ? "; only their owner can use such files"
+                                : ""))
                 .toList();
     }
 

@@ -57,8 +57,8 @@ record FileStamp(Map<String, Object> unix) {
 
     /** Identifies this state of the file under this name. Renaming a directory does not change the times of its files. */
     UUID key(RawPath name) {
-        ByteBuffer hash =
-                ByteBuffer.wrap(Digests.sha256().digest((FORMAT + BOOT + unix.values() + name.bytes()).getBytes(ISO_8859_1)));
+        ByteBuffer hash = ByteBuffer.wrap(
+                Digests.sha256().digest((FORMAT + BOOT + unix.values() + name.bytes()).getBytes(ISO_8859_1)));
         return new UUID(hash.getLong(), hash.getLong());
     }
 }

@@ -36,7 +36,8 @@ import java.util.stream.Collectors;
  * @param real the path with all links resolved; empty if there is no such file
  * @param content one character for each byte; empty if the agent cannot read it
  */
-record FileCopy(String link, String real, int uid, int gid, int mode, Optional<String> content, ExtendedAttributes attributes) {
+record FileCopy(
+        String link, String real, int uid, int gid, int mode, Optional<String> content, ExtendedAttributes attributes) {
     static final int MAX_BYTES = 1 << 20;
 
     static FileCopy read(Path path) throws IOException {
@@ -54,7 +55,7 @@ record FileCopy(String link, String real, int uid, int gid, int mode, Optional<S
                 Files.isReadable(real)
                         ? Optional.of(new String(InputFiles.bytes(real, MAX_BYTES), StandardCharsets.ISO_8859_1))
                         : Optional.empty(),
- Files.isReadable(real) ? ExtendedAttributes.of(real) : ExtendedAttributes.NONE);
+                Files.isReadable(real) ? ExtendedAttributes.of(real) : ExtendedAttributes.NONE);
     }
 
     boolean exists() {
@@ -109,7 +110,8 @@ record FileCopy(String link, String real, int uid, int gid, int mode, Optional<S
 
     /** Writes in place, which keeps a file's bind mounts. An ACL that it has stays, because that may have been narrowed since this copy. */
     void write(Path file, StandardOpenOption creation) throws IOException {
-        boolean keepsAttributes = Files.exists(file, NOFOLLOW_LINKS) && ExtendedAttributes.of(file).hasAcl();
+        boolean keepsAttributes = Files.exists(file, NOFOLLOW_LINKS)
+                && ExtendedAttributes.of(file).hasAcl();
         try (FileChannel out = FileChannel.open(
                 file,
                 Set.of(creation, StandardOpenOption.WRITE, NOFOLLOW_LINKS),

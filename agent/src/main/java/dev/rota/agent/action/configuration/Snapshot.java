@@ -90,7 +90,8 @@ record Snapshot(
         // They come last, where a reader that does not know them ignores them.
         for (FileCopy copy : files.values()) {
             out.writeInt(copy.attributes().values().size());
-            for (Map.Entry<String, String> attribute : copy.attributes().values().entrySet()) {
+            for (Map.Entry<String, String> attribute :
+                    copy.attributes().values().entrySet()) {
                 out.writeUTF(attribute.getKey());
                 out.writeInt(attribute.getValue().length());
                 out.writeBytes(attribute.getValue());
@@ -119,7 +120,14 @@ record Snapshot(
             }
             all.files.put(
                     path,
-                    new FileCopy(in.readUTF(), in.readUTF(), in.readInt(), in.readInt(), in.readInt(), content(in), ExtendedAttributes.NONE));
+                    new FileCopy(
+                            in.readUTF(),
+                            in.readUTF(),
+                            in.readInt(),
+                            in.readInt(),
+                            in.readInt(),
+                            content(in),
+                            ExtendedAttributes.NONE));
         }
         if (in.available() > Long.BYTES) {
             for (Map.Entry<String, FileCopy> entry : all.files.entrySet()) {

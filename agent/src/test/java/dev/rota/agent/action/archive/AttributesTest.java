@@ -154,20 +154,23 @@ class AttributesTest {
         bench.perform(new Work.Restore("${root}/b.tar.gz", "${root}"));
 
         assertThat(Shell.run(dir, acls)).isEqualTo(before);
-        assertThat(Shell.run(dir, "cat files/private; getfattr -d files/private")).isEqualTo("old\n");
+        assertThat(Shell.run(dir, "cat files/private; getfattr -d files/private"))
+                .isEqualTo("old\n");
     }
 
     @Test
-    void aFileSystemWithoutAclsGetsNarrowerModesAndANoexecDirectoryDoesNotMatter()
+    void anAclThatCannotBeSetNarrowsTheModeAndANoexecDirectoryDoesNotMatter()
             throws ActionFailure, IOException, InterruptedException {
-        assumeTrue(RunAs.agentIsRoot() && Shell.run(dir, "unshare -m true 2>&1 || echo no").isEmpty());
+        assumeTrue(RunAs.agentIsRoot()
+                && Shell.run(dir, "unshare -rm true 2>&1 || echo no").isEmpty());
         backUp("b.tar.gz");
 
-        String output = Shell.run(dir, "unshare -m sh -ec " + Shell.quote("""
-                mkdir ram noexec home; mount -t ramfs none ram; mount -t tmpfs -o noexec none noexec
+        // The namespace does not know the users that the ACLs name.
+        String output = Shell.run(dir, "unshare -rm sh -ec " + Shell.quote("""
+                mkdir noexec home; mount -t tmpfs -o noexec none noexec
                 export XDG_CACHE_HOME=$PWD/noexec; options="-Djava.io.tmpdir=$PWD/noexec -Duser.home=$PWD/home"
-                %s --phase restore --set directory=$PWD/ram
-                cd ram/files; stat -c '%%n %%a' private read-only
+                %s --phase restore --set directory=$PWD/restored
+                cd restored/files; stat -c '%%n %%a' private read-only
                 """.formatted(agent())));
 
         assertThat(output)
@@ -223,6 +226,7 @@ class AttributesTest {
                 [ "$(getfacl -acn files/shared files/private)" = "$(cd scratch/mirror-1; getfacl -acn shared private)" ]
                 """);
 
-        assertThat(Shell.run(dir, "getfacl -cn scratch/mirror-1/shared/plain.txt")).doesNotContain("35");
+        assertThat(Shell.run(dir, "getfacl -cn scratch/mirror-1/shared/plain.txt"))
+                .doesNotContain("35");
     }
 }

@@ -318,7 +318,14 @@ class PrecopyTest {
 
     private static ArchiveEntry entry(ArchiveEntry.Kind kind, String name, String target) {
         return new ArchiveEntry(
-                kind, new RawPath(name), new RawPath(target), 0600, FileTime.fromMillis(0), Optional.empty(), false, Map.of());
+                kind,
+                new RawPath(name),
+                new RawPath(target),
+                0600,
+                FileTime.fromMillis(0),
+                Optional.empty(),
+                false,
+                Map.of());
     }
 
     private void largeFiles() throws IOException, InterruptedException {
@@ -402,8 +409,8 @@ class PrecopyTest {
         Shell.run(dir, """
                 mkdir manual; cd manual
                 tar -xOf ../archive.tar --wildcards 'rota+bulk-*' >../list
-                tar -xpf ../bulk.tar --numeric-owner --same-order --null -T ../list
-                tar -xpf ../archive.tar --numeric-owner --delay-directory-restore
+                tar -xpf ../bulk.tar --xattrs --xattrs-include='*' --numeric-owner --same-order --null -T ../list
+                tar -xpf ../archive.tar --xattrs --xattrs-include='*' --numeric-owner --delay-directory-restore
                 """);
         return dir.resolve("manual");
     }
