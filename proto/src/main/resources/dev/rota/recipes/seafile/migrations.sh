@@ -9,7 +9,7 @@ package=$2 top=$1
 from=$6 client=$7 secret=$8 databases=$9 accepted=${10}
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
-# shellcheck source=../lib/replace.sh
+# shellcheck source=/dev/null # its subshells use the same names for variables
 . "$ROTA_REPLACE_LIB"
 # shellcheck source=settings.sh
 . "$ROTA_SETTINGS_LIB"
