@@ -125,7 +125,11 @@ class NextcloudFilesIT {
         assertThat(file).as("a backup of Rota's first release lacks the file").hasContent("a=3");
 
         shell("mkdir restored; mv rota-dump restored");
+        Object inode = Files.getAttribute(file, "unix:ino");
         String report = run(Phase.RESTORE, true, RESTORE).strip();
+        assertThat(Files.getAttribute(file, "unix:ino"))
+                .as("the inode has the ACL")
+                .isEqualTo(inode);
         assertThat(file).hasContent("a=2");
         assertThat(Path.of(report.replaceFirst(".*The changed version is ", "")))
                 .hasContent("a=3");

@@ -81,7 +81,7 @@ class NextcloudPhpIT {
                 file_put_contents(__DIR__ . '/calls', implode(' ', $argv) . "\\n", FILE_APPEND);
                 echo "PHP Warning:  something\\n", [
                     'app:list' => '{"enabled":{"calendar":"4.1"},"disabled":[]}',
-                    'config:app:get' => 'yes',
+                    'config:app:get' => $argv[2] === 'calendar' ? 'yes' : 'apps',
                 ][$argv[1]] ?? '', "\\n";
                 """);
         String title = "record the enabled third-party apps";

@@ -20,7 +20,7 @@ function read($file)
     return file_exists($file) ? file_get_contents($file) : null;
 }
 
-/** Replaces a file atomically. Keeps its mode, and a link whose target can be replaced. */
+/** Overwrites a file, which keeps its ACL, or else replaces it atomically. Keeps its mode, and a link whose target can be replaced. */
 function write($file, $text)
 {
     if (read($file) === $text) {
@@ -28,6 +28,12 @@ function write($file, $text)
     }
     if (file_exists($file) && is_writable(dirname(realpath($file)))) {
         $file = realpath($file);
+        if (is_writable($file)) {
+            // It is never empty, and a retry writes it again from its copy.
+            $open = fopen($file, 'r+');
+            fwrite($open, $text) === strlen($text) && ftruncate($open, strlen($text)) && fclose($open) || exit(1);
+            return;
+        }
     }
     is_dir(dirname($file)) || mkdir(dirname($file), 0700, true);
     file_put_contents("$file.rota", $text);

@@ -20,6 +20,8 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
     enum Operation {
         PRECOPY,
         CREATE,
+        /** Creates an archive from the files of one that had recorded no attributes. */
+        CREATE_UNRECORDED,
         VERIFY,
         COMPARE_DIGEST,
         MEASURE,

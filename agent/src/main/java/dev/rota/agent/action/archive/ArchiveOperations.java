@@ -69,7 +69,7 @@ final class ArchiveOperations {
         try {
             return switch (job.operation()) {
                 case PRECOPY -> precopy(Instant.now().minus(SETTLING), MIN_PRECOPY_BYTES);
-                case CREATE -> create();
+                case CREATE, CREATE_UNRECORDED -> create();
                 case VERIFY -> verify();
                 case COMPARE_DIGEST -> compareDigest();
                 case MEASURE -> measure();
@@ -81,7 +81,8 @@ final class ArchiveOperations {
                 case UNPACK ->
                     new ActionFailure(StepCode.BAD_ARCHIVE, name() + " cannot be unpacked: " + e.getMessage());
                 case RESTORE -> unrestorable(StepCode.BAD_ARCHIVE, e);
-                case PRECOPY, CREATE, VERIFY, COMPARE_DIGEST, MEASURE -> unrestorable(StepCode.BACKUP_UNREADABLE, e);
+                case PRECOPY, CREATE, CREATE_UNRECORDED, VERIFY, COMPARE_DIGEST, MEASURE ->
+                    unrestorable(StepCode.BACKUP_UNREADABLE, e);
             };
         } catch (ArchiveWriter.ShrunkException e) {
             throw new ActionFailure(StepCode.CHANGED, String.valueOf(e.getMessage()));
@@ -196,7 +197,7 @@ final class ArchiveOperations {
                         zstd ? ArchiveWriter.zstd(file, threads) : new GZIPOutputStream(file, Digests.BUFFER);
                 ArchiveWriter writer = new ArchiveWriter(compressed, FileTrees.beside(archive), progress)) {
             entries.accept(writer);
-            writer.addManifest();
+            writer.addManifest(job.operation() != ArchiveJob.Operation.CREATE_UNRECORDED);
         }
     }
 
@@ -274,7 +275,7 @@ final class ArchiveOperations {
             @Override
             public void accept(ArchiveEntry entry, InputStream content) throws IOException {
                 if (entry.name().bytes().equals(Manifest.NAME)) {
-                    attributesRecorded = entry.attributes().equals(Manifest.ATTRIBUTES.values());
+                    attributesRecorded = Manifest.tellsOfAttributes(entry.attributes());
                 }
                 Optional<Bulk> bulk = Bulk.listedBy(entry.name());
                 if (bulk.isPresent()) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,8 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
 
     private static final long BYTES_PER_ENTRY = 1024;
     private static final int MAX_OUTPUT = 4000;
+    private static final Set<ArchiveJob.Operation> WRITING =
+            Set.of(ArchiveJob.Operation.PRECOPY, ArchiveJob.Operation.CREATE, ArchiveJob.Operation.CREATE_UNRECORDED);
 
     private final Progress progress;
     private final StringBuilder output = new StringBuilder();
@@ -63,7 +66,7 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
     }
 
     private static boolean isSmall(ArchiveJob job) throws IOException {
-        if (job.operation() != ArchiveJob.Operation.CREATE && job.operation() != ArchiveJob.Operation.PRECOPY) {
+        if (!WRITING.contains(job.operation())) {
             // Even a tiny xz file may ask for a dictionary that exceeds the agent's heap.
             return Bulk.sizeWith(job.archive()) < SMALL_BYTES
                     && ArchiveFormat.of(job.archive()) != ArchiveFormat.TAR_XZ;

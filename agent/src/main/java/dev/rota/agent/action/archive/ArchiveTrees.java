@@ -3,6 +3,7 @@ package dev.rota.agent.action.archive;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.file.DurableFiles;
+import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,11 +66,15 @@ public final class ArchiveTrees {
     public void pack(Path tree, Path backup) throws ActionFailure, IOException, InterruptedException {
         Path made = tree.resolve(FILES);
         for (Path content : entries(tree.resolve(ARCHIVES))) {
+            Path manifest = content.resolve(Manifest.NAME);
+            boolean recorded = Files.exists(manifest)
+                    && Manifest.tellsOfAttributes(
+                            ExtendedAttributes.of(manifest).values());
             // The new archive gets its own.
-            Files.deleteIfExists(content.resolve(Manifest.NAME));
+            Files.deleteIfExists(manifest);
             ArchiveRunner.run(
                     new ArchiveJob(
-                            ArchiveJob.Operation.CREATE,
+                            recorded ? ArchiveJob.Operation.CREATE : ArchiveJob.Operation.CREATE_UNRECORDED,
                             made.resolve(name(content)),
                             entries(content),
                             "",

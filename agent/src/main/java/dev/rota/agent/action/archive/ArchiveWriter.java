@@ -176,12 +176,12 @@ final class ArchiveWriter implements Closeable {
         return (int) Objects.requireNonNull(attributes.get(name));
     }
 
-    void addManifest() throws IOException {
+    void addManifest(boolean attributesRecorded) throws IOException {
         list.flush();
         TarArchiveEntry entry = new TarArchiveEntry(Manifest.NAME);
         entry.setSize(Files.size(listFile));
         entry.setMode(0600);
-        tar.putArchiveEntry(entry, Manifest.ATTRIBUTES);
+        tar.putArchiveEntry(entry, attributesRecorded ? Manifest.ATTRIBUTES : ExtendedAttributes.NONE);
         Files.copy(listFile, tar);
         tar.closeArchiveEntry();
     }

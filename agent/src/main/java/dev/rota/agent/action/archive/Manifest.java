@@ -26,6 +26,11 @@ final class Manifest {
         this.out = out;
     }
 
+    /** Whether a manifest with these attributes belongs to a backup that has recorded those of its files. */
+    static boolean tellsOfAttributes(Map<String, String> attributes) {
+        return attributes.entrySet().containsAll(ATTRIBUTES.values().entrySet());
+    }
+
     void directory(RawPath name) throws IOException {
         line("directory 0 " + name.bytes());
     }

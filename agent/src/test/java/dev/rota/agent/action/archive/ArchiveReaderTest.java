@@ -95,7 +95,7 @@ class ArchiveReaderTest {
                 new ArchiveWriter(Files.newOutputStream(archive), dir.resolve("list"), bytes -> {})) {
             writer.addFound(gone, new RawPath("gone"), attributes);
             writer.addFound(stays, new RawPath("stays"), attributes);
-            writer.addManifest();
+            writer.addManifest(true);
         }
         ManifestCheck check = new ManifestCheck();
         ArchiveReader.read(archive, EntryRules.ofBackup(check), bytes -> {});

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,26 +131,39 @@ class AttributesTest {
         assertThat(describe("restored/files")).isEqualTo(describe("files"));
     }
 
-    @Test
-    void theTreeOfACopyHasThem() throws ActionFailure, IOException, InterruptedException {
-        backUp("backup/b.tar.zst");
-        ArchiveTrees trees = new ArchiveTrees(dir, 0, new Progress(Instant::now, (Optional<Progress.Sample> s) -> {}));
-
+    private void throughTheTreeOfACopy() throws ActionFailure, IOException, InterruptedException {
+        ArchiveTrees trees = new ArchiveTrees(dir, 0, new Progress(Instant::now, sample -> {}));
         trees.unpack(dir.resolve("backup"), Files.createDirectory(dir.resolve("tree")));
         FileTrees.delete(dir.resolve("backup"));
         trees.pack(dir.resolve("tree"), Files.createDirectory(dir.resolve("backup")));
-        bench.perform(new Work.Restore("${root}/backup/b.tar.zst", "${root}/restored"));
-
-        assertThat(describe("restored/files")).isEqualTo(expected);
     }
 
     @Test
-    void aBackupThatRecordedNoneTakesTheAclsOfWhatItReplaces() throws ActionFailure, IOException, InterruptedException {
+    void theTreeOfACopyHasThem() throws ActionFailure, IOException, InterruptedException {
+        backUp("backup/b.tar.zst");
+        throughTheTreeOfACopy();
+        Shell.run(dir, "setfacl -R -m u:37:r files");
+
+        bench.perform(new Work.Restore("${root}/backup/b.tar.zst", "${root}"));
+
+        assertThat(describe("files")).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBackupThatRecordedNoneTakesTheAclsOfWhatItReplaces(boolean copied)
+            throws ActionFailure, IOException, InterruptedException {
         String acls = "find files ! -type l | sort | xargs -d '\\n' getfacl -n";
         String before = Shell.run(dir, acls);
-        Shell.run(dir, "tar -czf b.tar.gz files; sha256sum b.tar.gz >b.tar.gz.sha256; echo new >files/private");
+        Shell.run(dir, """
+                touch .rota-manifest; mkdir backup; tar -czf backup/b.tar.gz files .rota-manifest
+                sha256sum backup/b.tar.gz >backup/b.tar.gz.sha256; echo new >files/private
+                """);
+        if (copied) {
+            throughTheTreeOfACopy();
+        }
 
-        bench.perform(new Work.Restore("${root}/b.tar.gz", "${root}"));
+        bench.perform(new Work.Restore("${root}/backup/b.tar.gz", "${root}"));
 
         assertThat(Shell.run(dir, acls)).isEqualTo(before);
         assertThat(Shell.run(dir, "cat files/private; getfattr -d files/private"))
