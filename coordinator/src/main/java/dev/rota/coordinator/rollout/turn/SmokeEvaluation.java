@@ -1,6 +1,5 @@
 package dev.rota.coordinator.rollout.turn;
 
-import com.google.common.collect.Lists;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
@@ -111,12 +110,21 @@ public final class SmokeEvaluation {
 
     /** Whether a join gate needs the tests. It does if something has failed since the node left, because anything can happen during a hold. */
     public static boolean dueBeforeJoin(RolloutState s, String node) {
-        return Lists.reverse(s.history()).stream()
-                .takeWhile(r -> !(r.node().equals(node)
-                        && r.phase() == Phase.LEAVE
-                        && r.gate().isEmpty()
-                        && r.outcome() == Outcome.DONE))
-                .anyMatch(r -> r.outcome() != Outcome.DONE);
+        boolean left = false;
+        boolean failed = false;
+        for (StepRecord r : s.history()) {
+            boolean ownStep = r.node().equals(node) && r.gate().isEmpty();
+            if (r.outcome() != Outcome.DONE) {
+                failed = true;
+            } else if (ownStep && r.phase() == Phase.JOIN) {
+                left = false;
+            } else if (ownStep && r.phase() == Phase.LEAVE && !left) {
+                // A rollback may remove the node once more, which proves nothing about the peers.
+                left = true;
+                failed = false;
+            }
+        }
+        return failed;
     }
 
     /** Evaluates the nodes that this one could join. It has problems only if all of them have begun to fail, as they do without their data. */

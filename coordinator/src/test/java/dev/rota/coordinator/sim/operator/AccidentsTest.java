@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
+import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,6 +31,51 @@ class AccidentsTest {
             assertThat(s.world().shop().servers()).allMatch(server -> server.running == 1);
             assertThat(s.session().advice().getProblemsList()).isEmpty();
         });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"join, retry", "join, rollback", "start, retry"})
+    void aNodeDoesNotJoinAPeerThatWasEmptiedDuringAHold(String failed, String answer) {
+        after("join two-nodes restore", "fail " + failed + " FAILS_BEFORE_EFFECT; up; settle; wipe n2", s -> {
+            s.run("rota rollouts " + answer + " shop", "settle");
+            assertThat(s.output("rota why shop")).contains("n1 would get the data of nodes that may have lost it");
+            assertThat(s.world().committed().registry().hopFailures()).isEmpty();
+            assertThat(s.session().advice().getRemediesList())
+                    .filteredOn(remedy -> remedy.getName().matches("retry|rollback|downgrade"))
+                    .isNotEmpty()
+                    .allMatch(remedy -> remedy.getDoubt().contains("check that their data is intact"));
+
+            Shop shop = s.world().shop();
+            Store saved = shop.server("n1").orElseThrow().backups.get(0).data().orElseThrow();
+            shop.server("n2").orElseThrow().store.replaceWith(saved);
+            s.run("rota rollouts retry shop", "settle");
+            assertThat(shop.allServe()).isTrue();
+        });
+    }
+
+    @Test
+    void theSimulationNoticesAJoinOfAnEmptiedPeer() {
+        String[] lines = {
+            "fail join FAILS_BEFORE_EFFECT",
+            "rota upgrade shop --to 2.0",
+            "settle",
+            "wipe n2",
+            "rota rollouts retry shop",
+            "settle",
+            "rota rollouts skip shop",
+            "settle"
+        };
+        assertThat(Session.run(1, EnumSet.of(Trait.JOIN, Trait.TWO_NODES), s -> new Scripted(s).run(lines), false)
+                        .rule())
+                .isEqualTo("a node joins a peer that has lost its data");
+    }
+
+    @Test
+    void aJoinIsRetriedWhileOnePeerWorks() {
+        after(
+                "join",
+                "fail join FAILS_BEFORE_EFFECT; up; settle; fail-smoke n2; rota rollouts retry shop; until undrain; sleep 5",
+                s -> assertThat(s.world().shop().allServe()).isTrue());
     }
 
     @Test

@@ -46,6 +46,7 @@ final class OutsideEvents {
                         .flatMap(name -> hosts(name).stream())
                         .toList());
             case "empty" -> hosts(a.at(1)).forEach(this::empty);
+            case "wipe" -> hosts(a.at(1)).forEach(this::wipe);
             case "reboot" -> reboot(hosts(a.at(1)));
             case "clock" -> world.stepClock(Duration.ofSeconds(a.number("clock")));
             case "back-up-coordinator" -> backUpCoordinator();
@@ -165,6 +166,16 @@ final class OutsideEvents {
             s.disturbed = true;
             shop.empty(s);
             shop.start(s);
+            changed();
+        }
+    }
+
+    /** The same, even if no other node has the data. Its users notice. */
+    private void wipe(Server s) {
+        if (previousWasSeen() && quiet()) {
+            s.disturbed = true;
+            s.wiped = true;
+            shop.empty(s);
             changed();
         }
     }

@@ -71,6 +71,9 @@ final class Server {
     /** Its smoke test fails, whatever the rollouts do. */
     boolean failing;
 
+    /** Its data was deleted while it served, so it fails its smoke test until it has data again. */
+    boolean wiped;
+
     /** The rollout during whose wait that ended; empty if none. */
     String mendedIn = "";
 

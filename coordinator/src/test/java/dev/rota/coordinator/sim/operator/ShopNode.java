@@ -122,6 +122,7 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         } else if (ask.getSmoke()
                 && answers
                 && (server.failing
+                        || (server.wiped && server.store.empty)
                         || server.files.loaded.quality() == NodeFiles.Quality.HARMFUL
                         || shop.outdated(server)
                         || !server.brokenIn.isEmpty())) {

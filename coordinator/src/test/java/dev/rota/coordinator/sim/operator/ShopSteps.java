@@ -262,6 +262,9 @@ final class ShopSteps {
                     if (peer.isEmpty() || !server.runs()) {
                         return "cannot join";
                     }
+                    if (peer.get().wiped && peer.get().store.empty) {
+                        throw new Breach("a node joins a peer that has lost its data", toString());
+                    }
                     shop.join(server, peer.get());
                 }
                 case FINALIZE -> {

@@ -94,8 +94,8 @@ public record ControlCheck(RolloutCommands commands, RecipeAdoption adoption) {
         return refutation.isPresent() ? remedy.refutedBy(refutation.get()) : remedy;
     }
 
-    /** Both a retry and a rollback of the turn end with the join, which replaces the node's data. */
-    private static Remedy joiningFailingPeers(Situation s, Remedy remedy, String node) {
+    /** A retry, a rollback of the turn and a plan that restores nothing all end with the join, which replaces the node's data. */
+    static Remedy joiningFailingPeers(Situation s, Remedy remedy, String node) {
         DataEffect copying =
                 new DataEffect("the data of the other nodes", "whatever only " + node + " still has", s.now());
         return remedy.withData(remedy.loses() ? remedy.data() : copying)

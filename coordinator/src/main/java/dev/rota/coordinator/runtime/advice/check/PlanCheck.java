@@ -102,7 +102,12 @@ public record PlanCheck(StateReader state, RequestPlanner planner, AdmissionChec
                     "its first gate would fail: " + gate.get().sentence());
         }
         warnings.addAll(plan.evidence().warnings());
-        return new PlanAssessment(s, plan).applyTo(remedy.withWarnings(List.copyOf(warnings)));
+        Remedy assessed = new PlanAssessment(s, plan).applyTo(remedy.withWarnings(List.copyOf(warnings)));
+        return s.heldBeforeFailingPeers()
+                .filter(node -> plan.nodesWith(Phase.JOIN).contains(node)
+                        && plan.nodesWith(Phase.RESTORE).isEmpty())
+                .map(node -> ControlCheck.joiningFailingPeers(s, assessed, node))
+                .orElse(assessed);
     }
 
     /** Applies a stored plan that does the same work, or else only stores one. The active rollout stays until that plan may start. */
