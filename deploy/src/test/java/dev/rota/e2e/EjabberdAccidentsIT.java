@@ -145,6 +145,27 @@ class EjabberdAccidentsIT {
         assertThat(hosts.sh("n2", "ejabberdctl status")).contains("23.01");
     }
 
+    @Test
+    @Order(5)
+    void aJoinKeepsTheTablesOnlyIfThePeerWasEmptied() throws IOException, InterruptedException {
+        String leave = "systemctl stop ejabberd; install -o ejabberd /dev/null /var/lib/ejabberd/rota.left";
+        String join = "rota-agent try ejabberd --config /etc/rota/agent.yaml --phase join"
+                + " --set peer.member=ejabberd@n1 --yes";
+        String copies = "find /var/lib -path '*replaced*' -name 'passwd.*' -exec grep -l latecomer {} + || true";
+        hosts.sh("n3", "ejabberdctl register latecomer localhost secret");
+
+        hosts.sh("n3", leave);
+        hosts.sh("n3", join);
+        hosts.sh("n3", "ejabberdctl check_password latecomer localhost secret");
+        assertThat(hosts.sh("n3", copies)).isEmpty();
+
+        hosts.sh("n3", leave);
+        hosts.sh("n2", "systemctl stop ejabberd");
+        hosts.sh("n1", DELETE_DATABASE + "; systemctl start ejabberd");
+        hosts.sh("n3", join);
+        assertThat(hosts.sh("n3", copies)).isNotEmpty();
+    }
+
     private void enrol(String node, String token) throws IOException, InterruptedException {
         hosts.sh(node, "dpkg --install " + deb);
         hosts.sh(

@@ -59,7 +59,7 @@ public final class Values {
     /** {@code yes} on the one node whose backup includes what the cluster shares, such as an SQL database; empty on the others. */
     public static final String BACKUP_SHARED = "backup.shared";
 
-    /** In a rollback, the directory for the data that it replaces (set by the agent). Empty otherwise, and with {@code --no-backup}. */
+    /** In a rollback or a join, the directory for the data that it replaces (set by the agent). Empty otherwise, and with {@code --no-backup}. */
     public static final String REPLACED_DIR = "replaced.dir";
     /** A directory in which the recipe may keep files between steps (set by the agent). */
     public static final String STATE_DIR = "state.dir";

@@ -237,11 +237,12 @@ public record ContextFactory(
     }
 
     private boolean keepsReplaced(RunStep order) {
-        return order.getBack()
+        boolean joins = order.getId().getPhase().equals(Phase.JOIN.label());
+        return (order.getBack() || joins)
                 && !order.getDiscardReplaced()
                 && !order.getModules()
                 && Phase.of(order.getId().getPhase())
-                        .flatMap(phase -> recipe.phase(phase, true))
+                        .flatMap(phase -> recipe.phase(phase, order.getBack()))
                         .filter(spec ->
                                 spec.phase() == Phase.RESTORE || TemplateExpander.uses(spec, Values.REPLACED_DIR))
                         .isPresent();

@@ -51,6 +51,22 @@ RequirePeer = fun() ->
     Other =/= node() andalso Serves(Other) andalso Lists(Other, running_db_nodes, Other) orelse
         Fail("the peer ~s does not serve, or cannot be reached; check the network, and that both nodes have the same Erlang cookie", [Other])
 end,
+JoinUnlessMember = fun() ->
+    global:sync(),
+    Known = mnesia:system_info(db_nodes),
+    mnesia:system_info(use_dir) andalso Known =:= [node()] andalso RefuseOwnData(),
+    lists:member(Other, Known) andalso Lists(Other, db_nodes, node()) andalso not filelib:is_file(Marker(node())) orelse Join()
+end,
+%% Mnesia gives each new schema a cookie, which all its nodes share. Starting Mnesia to ask for it would connect to them.
+StoredCookie = fun() ->
+    case dets:open_file(make_ref(), [{file, filename:join(Spool, "schema.DAT")}, {keypos, 2}, {access, read}, {repair, false}]) of
+        {ok, Schema} ->
+            Rows = dets:lookup(Schema, schema),
+            ok = dets:close(Schema),
+            [Cookie || is_list(Rows), {schema, schema, Definition} <- Rows, {cookie, Cookie} <- Definition];
+        {error, _} -> []
+    end
+end,
 case Command of
     %% A hidden connection does not make the two sides of a partition notice each other.
     "reaches" ->
@@ -82,10 +98,15 @@ case Command of
     "join" ->
         SameSpool(),
         RequirePeer(),
-        global:sync(),
-        Known = mnesia:system_info(db_nodes),
-        mnesia:system_info(use_dir) andalso Known =:= [node()] andalso RefuseOwnData(),
-        lists:member(Other, Known) andalso Lists(Other, db_nodes, node()) andalso not filelib:is_file(Marker(node())) orelse Join();
+        JoinUnlessMember();
+    %% Offline: like join, but it changes nothing unless the peer still has the database that this node left.
+    "return" ->
+        SameSpool(),
+        RequirePeer(),
+        case StoredCookie() =:= [rpc:call(Other, mnesia, table_info, [schema, cookie], 10000)] of
+            true -> JoinUnlessMember();
+            false -> Say("unproven", [])
+        end;
     "joined" ->
         Serves(node()) orelse Fail("ejabberd is not started on ~s", [node()]),
         [Lists(Node, Item, Listed) orelse Fail("~s does not have ~s in ~s", [Node, Listed, Item])

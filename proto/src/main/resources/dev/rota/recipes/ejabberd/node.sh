@@ -178,9 +178,10 @@ case $1 in
     if ! joined "$2" 2>/dev/null || [ -n "$(unit_problem)" ]; then
       stop
       spool=$(on_host "$ROTA_SPOOL")
-      # The cluster has the rows of a node that left while it ran, unless the cluster was restored since.
-      if [ -z "${3:-}${4:-}" ] && [ -e "$spool/rota.left" ]; then unset ROTA_REPLACED_DIR; fi
-      replace_offline "$ROTA_CLUSTER_ERL" "Command=${4:+re}join" "Member=$2"
+      # The cluster has the rows of a node that left while it ran, unless the cluster was restored or emptied since.
+      outcome=unproven
+      if [ -z "${3:-}${4:-}" ] && [ -e "$spool/rota.left" ]; then outcome=$(evaluate_offline "$ROTA_CLUSTER_ERL" Command=return "Member=$2"); fi
+      if [ "$outcome" = unproven ]; then replace_offline "$ROTA_CLUSTER_ERL" "Command=${4:+re}join" "Member=$2"; else echo "$outcome"; fi
       sync -f "$spool"
       as_user rm -f "$ROTA_SPOOL/rota.left"
     fi
