@@ -24,13 +24,14 @@ class ComposeCrashLoopIT {
                     volumes: {files: {}}
                     END
                     image shop:1.0 1.0
-                    image shop:3.0 3.0 'busybox sleep 10; echo "out of luck"; exit 1'
+                    image shop:3.0 3.0 'busybox httpd -p 8080; busybox sleep 10; echo "out of luck"; exit 1'
                     docker compose --progress quiet up -d --wait
                     """);
             site.join(
                     ComposeSite.FIRST, site.joinCommand("shop") + " --recipe compose --parameter compose=project/web");
             site.add("compose", "3.0", "shop:3.0");
-            assertThat(site.rota("upgrade shop --yes --to 3.0 --stable 15s", Scene.ENDED_BADLY))
+            assertThat(site.rota(
+                            "upgrade shop --yes --to 3.0 --stable 15s --on-failure rollback-node", Scene.ENDED_BADLY))
                     .contains("has exited", "rolled back");
             assertThat(site.sh("policies")).isEqualTo("always");
 

@@ -9,7 +9,8 @@ import java.util.Optional;
 /** Reads an action's work: the key that names its kind, and that kind's settings. */
 final class ActionReader {
     /** The keys that every action may have in addition to its kind. */
-    static final List<String> GUARDS = List.of("title", "unless", "until", "alive", "within", "every", "when");
+    static final List<String> GUARDS =
+            List.of("title", "unless", "until", "alive", "stalled", "within", "every", "when");
 
     private static final List<String> KINDS = List.of(
             "run", "fetch", "unpack", "link", "copy", "archive", "restore", "remove", "service", "proxy", "http",

@@ -55,7 +55,9 @@ final class ComposeReader {
     Work.Run action(YamlNode node) {
         YamlMap map = node.map();
         String verb = map.require("do")
-                .oneOf("stage", "check", "fence", "stop", "volumes", "install", "restore", "start", "unfence", "clean");
+                .oneOf(
+                        "stage", "check", "fence", "stop", "volumes", "install", "restore", "start", "open", "unfence",
+                        "clean");
         List<String> words = new ArrayList<>(List.of(verb));
         List<String> values = switch (verb) {
             case "stage" -> RequestReader.concat(VERSIONS, List.of(Values.ARTIFACT_FILE, Values.ARTIFACT_SHA256));

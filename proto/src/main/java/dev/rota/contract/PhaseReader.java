@@ -366,10 +366,14 @@ final class PhaseReader {
                 map.get("alive").map(conditions::list).orElse(List.of()),
                 map.get("within").map(n -> within(n, phaseWithin)).orElse(phaseWithin),
                 map.get("every").map(n -> n.duration(MIN_EVERY, MAX_EVERY)).orElse(DEFAULT_EVERY),
+                map.get("stalled").map(n -> within(n, phaseWithin)),
                 map.get("when").map(here::matches).orElse(Map.of()));
         if (!action.alive().isEmpty() && action.until().isEmpty()) {
             map.problems()
                     .add(map.at("alive"), "'alive' needs 'until': it is checked while the action waits for 'until'");
+        }
+        if (action.stalled().isPresent() && action.until().isEmpty()) {
+            map.problems().add(map.at("stalled"), "'stalled' needs 'until': it ends the wait for 'until'");
         }
         if (phase == Phase.STOP) {
             provenWhenSkipped(action, map);

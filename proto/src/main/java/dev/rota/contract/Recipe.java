@@ -936,6 +936,7 @@ public record Recipe(
      * polled at the interval {@code every} and must all pass before {@code within} expires. The action fails early if {@code alive}, a
      * precondition for that, has failed for a while.
      *
+     * @param stalled how long the product may answer {@code until} with errors while it shows no progress
      * @param when regular expressions by value name; the action is skipped unless each matches its whole value
      */
     public record Action(
@@ -946,6 +947,7 @@ public record Recipe(
             List<Condition> alive,
             Duration within,
             Duration every,
+            Optional<Duration> stalled,
             Map<String, String> when) {
         /** An action for every node. */
         public Action(
@@ -956,7 +958,7 @@ public record Recipe(
                 List<Condition> alive,
                 Duration within,
                 Duration every) {
-            this(title, work, unless, until, alive, within, every, Map.of());
+            this(title, work, unless, until, alive, within, every, Optional.empty(), Map.of());
         }
 
         /** Whether the action runs with these values; a missing value counts as empty. */

@@ -20,7 +20,7 @@ parameters:
   url: {default: "", about: "An address that answers with a status of 200 to 299 when the service works."}
   installed_version: {default: "", about: "The version of the first image, if neither its tag nor its label is one."}
 compose: {with: "${with}", skip: "${skip}", restore_shared: "${restore_shared}", migrate: "${migrate}"}
-environment: {ROTA_COMPOSE_URL: "${url}"}
+environment: {ROTA_COMPOSE_URL: "${url}", ROTA_COMPOSE_CLOSES: "yes"}
 health:
   - {compose: running}
 smoke:
@@ -72,13 +72,21 @@ phases:
       - compose: {do: start}
         until: [{compose: running}]
         alive: [{compose: alive}]
-        every: 250ms
+        stalled: 2m
+        every: 100ms
         within: 15m
+  # A new release is closed to clients up to here, so its failure can be rolled back without a loss.
+  verify:
+    within: 15m
+    estimate: 500ms
+    do:
+      - compose: {do: open}
       - title: the address answers
         when: {url: .+}
         wait: true
         until: [{http: {get: "${url}"}}]
         alive: [{compose: alive}]
+        stalled: 2m
         every: 500ms
         within: 10m
   undrain:

@@ -350,6 +350,7 @@ phases:
         until:
           - {http: {get: "${url}/api/v4/system/ping", expect: ['"status": ?"OK"']}}
           - {version: "${release.version}"}
+        stalled: 5m
         every: 1s
         within: 70m
       - when: {compose: .+}
@@ -358,6 +359,7 @@ phases:
         until:
           - {http: {get: "${url}/api/v4/system/ping", expect: ['"status": ?"OK"']}}
           - {version: "${release.version}"}
+        stalled: 5m
         every: 1s
         within: 70m
   verify:

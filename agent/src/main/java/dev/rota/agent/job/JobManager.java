@@ -9,6 +9,7 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.api.TemplateExpander;
+import dev.rota.agent.action.compose.ComposeCall;
 import dev.rota.agent.action.configuration.ConfigurationSteps;
 import dev.rota.agent.action.configuration.SnapshotStore;
 import dev.rota.agent.action.observe.ErrorLog;
@@ -473,7 +474,10 @@ public final class JobManager implements AutoCloseable {
             }
         }
         end = new JobState.Finished(
-                end.verdict(), end.ledger().withWork(0, backups.replaced().end(order, context)));
+                end.verdict(),
+                end.ledger()
+                        .withWork(0, backups.replaced().end(order, context))
+                        .withWork(0, ComposeCall.clientFacts(id.phase(), context)));
         if (end.verdict().outcome() != Outcome.DONE) {
             return end;
         }

@@ -9,8 +9,10 @@ import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.api.Progress;
+import dev.rota.agent.action.api.Stall;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ConditionEvaluator;
+import dev.rota.agent.action.observe.ProductLog;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.job.store.JobDirectory;
@@ -224,6 +226,7 @@ final class JobRunner {
         Instant reportAt = now().plus(REPORT_EVERY);
         LivenessCheck lifeline = new LivenessCheck(action.alive(), conditions, context.clock());
         Optional<ConditionEvaluator.Answer> previous = Optional.empty();
+        Optional<Stall> stall = action.stalled().map(Stall::new);
         AbortMark abort = new AbortMark(directory.path());
         while (true) {
             boolean last = deadline.passed();
@@ -236,7 +239,9 @@ final class JobRunner {
             Optional<ConditionEvaluator.Answer> earlier = previous.filter(answer -> look.passed());
             previous = missing;
             Optional<ConditionEvaluator.Answer> dead = lifeline.broken();
-            if (last || dead.isPresent() || deadline.passed()) {
+            boolean stalled = stall.isPresent()
+                    && stall.get().isReached(missing.get().erring(), now(), () -> ProductLog.activity(context));
+            if (last || dead.isPresent() || stalled || deadline.passed()) {
                 Duration waited = Duration.between(s.since(), now());
                 String log = actions.evidence(context.values().work(action.work()));
                 String recent = addedSince(earlierLog, log);
@@ -244,6 +249,7 @@ final class JobRunner {
                         .orElseGet(() -> missing.get().found()
                                 + earlier.map(answer -> "; before that: " + answer.found())
                                         .orElse("")
+                                + (stalled ? "; " + stall.orElseThrow().describe() : "")
                                 + " (waited " + Text.duration(waited)
                                 + FailureLine.error(recent)
                                         .map(line -> "; last error in the log: " + line)

@@ -143,7 +143,8 @@ class HttpTest {
                 .isEqualTo(new ConditionEvaluator.Answer(
                         false,
                         "expected status 2xx from GET " + url("/status/500") + ", found 500: it is well",
-                        "it is well"));
+                        "it is well",
+                        true));
         assertThat(bench.ask(new Condition.HttpAnswers(Bench.get("http://127.0.0.1:" + freePort() + "/")))
                         .holds())
                 .isFalse();

@@ -3,9 +3,12 @@ package dev.rota.agent.job;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.rota.contract.RecipeLoader;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -33,6 +36,27 @@ class FailureMessageTest {
         assertThat(result.getMessage()).isEqualTo("the process exited (Exec format error)");
         assertThat(result.getCode()).isEqualTo("NOT_PROVEN");
         assertThat(result.getOutputTail()).contains(server.toString(), "Exec format error");
+    }
+
+    @Test
+    void aServerThatOnlyAnswersErrorsHasStalled() throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(503, -1);
+            exchange.close();
+        });
+        server.start();
+        try {
+            StepResult result = run("""
+                    - wait: true
+                      until: [{http: {get: "http://127.0.0.1:%d/"}}]
+                      stalled: 1s
+                    """.formatted(server.getAddress().getPort()));
+
+            assertThat(result.getMessage()).contains("found 503; it has answered only errors for 1", "no progress");
+        } finally {
+            server.stop(0);
+        }
     }
 
     @Test

@@ -55,9 +55,12 @@ public final class ComposeProgram {
             if (failure.kind() != ComposeFailure.Kind.REPORTED) {
                 printer.remark("error: " + failure.getMessage());
             }
-            return new Ending(
-                    failure.kind() == ComposeFailure.Kind.ABORTED ? AbortMark.EXIT_CODE : 1,
-                    failure.kind() == ComposeFailure.Kind.TIMED_OUT);
+            int exit = switch (failure.kind()) {
+                case ABORTED -> AbortMark.EXIT_CODE;
+                case ERRING -> ComposeCall.ERRING_EXIT;
+                case REFUSED, FAILED, REPORTED, TIMED_OUT, INTERRUPTED -> 1;
+            };
+            return new Ending(exit, failure.kind() == ComposeFailure.Kind.TIMED_OUT);
         } catch (UncheckedIOException | JsonParseException | IllegalArgumentException e) {
             if (Thread.interrupted()) {
                 throw new InterruptedException(e.toString());
@@ -100,7 +103,11 @@ public final class ComposeProgram {
             case "volumes" -> new ServiceMounts(service).link(false);
             case "install" -> new ReleaseInstaller(service).install(argument.apply(0));
             case "start" -> new ServiceStart(service).start(argument.apply(0));
-            case "unfence" -> new RestartPolicies(service).restore();
+            case "open" -> service.barrier().open();
+            case "unfence" -> {
+                service.barrier().open();
+                new RestartPolicies(service).restore();
+            }
             case "clean" -> new ReleaseStore(service).clean(argument.apply(0), argument.apply(1));
             case "targets" -> MountRestore.printTargets(service, argument.apply(0));
             case "restorable" -> MountRestore.requireRestorable(service, Path.of(argument.apply(0)));

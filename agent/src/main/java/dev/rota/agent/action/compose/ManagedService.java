@@ -8,6 +8,7 @@ import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
 import static dev.rota.agent.action.compose.rule.ServiceSets.union;
 
 import dev.rota.agent.action.api.FailureLine;
+import dev.rota.agent.action.compose.barrier.ClientBarrier;
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.ComposeTool;
 import dev.rota.agent.action.compose.host.Docker;
@@ -63,6 +64,7 @@ final class ManagedService {
     private @Nullable ProjectFiles files;
     private @Nullable ProjectGraph graph;
     private @Nullable Application application;
+    private @Nullable ClientBarrier barrier;
 
     ManagedService(ServiceSettings settings, Programs programs, Printer printer) {
         this.settings = settings;
@@ -94,6 +96,21 @@ final class ManagedService {
 
     Printer printer() {
         return printer;
+    }
+
+    ClientBarrier barrier() {
+        if (barrier == null) {
+            // Two services can have the same prefix.
+            String table =
+                    settings.prefix() + "-" + Digest.sha256(settings.toString()).substring(0, 8);
+            barrier = new ClientBarrier(table, programs, records, printer, this::containers);
+        }
+        return barrier;
+    }
+
+    /** The service's running containers, and those that were started with it. */
+    List<Container> activeWithCompanions() {
+        return active(union(records.lines(ServiceRecords.STARTED), records.lines(STOPPED), Set.of(name())));
     }
 
     /** The project's containers, newest first. */

@@ -26,6 +26,9 @@ record ReleaseCheck(ManagedService service) {
         var unused = new SupportCheck(service).require();
         List<HostMount> saved = new ServiceMounts(service).link(false);
         boolean returns = service.settings().returns();
+        if (service.settings().closes() && !returns) {
+            service.barrier().prepare(service.stopped());
+        }
         // A rollback does not need the hooks of the release that it leaves.
         if (!returns) {
             provideHookImages(service.config(), service.stopped());

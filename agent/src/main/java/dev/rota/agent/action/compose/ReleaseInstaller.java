@@ -93,6 +93,11 @@ final class ReleaseInstaller {
         } else {
             records.store(UNMIGRATED, List.of(version));
         }
+        if (service.settings().closes() && !service.settings().returns()) {
+            service.barrier().close();
+        } else {
+            service.barrier().open();
+        }
         tagImages(release, edits.images());
         edits.contents().forEach((file, text) -> {
             replace(file, text);

@@ -1,10 +1,13 @@
 package dev.rota.agent.action.compose;
 
+import static dev.rota.agent.action.compose.host.ComposeFailure.erring;
 import static dev.rota.agent.action.compose.host.ComposeFailure.failed;
 import static dev.rota.agent.action.compose.host.ServiceRecords.ANSWERS;
+import static dev.rota.agent.action.compose.host.ServiceRecords.LISTENERS;
 import static dev.rota.agent.action.compose.host.ServiceRecords.PORTS;
 import static dev.rota.agent.action.compose.host.ServiceRecords.STARTED;
 import static dev.rota.agent.action.compose.host.ServiceRecords.UNVERIFIED;
+import static dev.rota.agent.action.compose.host.ServiceRecords.URL_ANSWERS;
 import static dev.rota.agent.action.compose.rule.ServiceSets.except;
 import static dev.rota.agent.action.compose.rule.ServiceSets.only;
 import static dev.rota.agent.action.compose.rule.ServiceSets.union;
@@ -13,6 +16,9 @@ import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.PortProbe;
 import dev.rota.agent.action.compose.host.ServiceRecords;
 import dev.rota.agent.action.compose.model.Container;
+import dev.rota.agent.action.compose.rule.ServiceKind;
+import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
@@ -22,6 +28,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 
 /** Whether a service works: its containers run, and after a start they listen and answer as they did before the stop. */
 record ServiceHealth(ManagedService service) {
@@ -30,52 +37,92 @@ record ServiceHealth(ManagedService service) {
             21, 22, 25, 53, 110, 143, 389, 445, 465, 587, 636, 853, 993, 995, 1025, 1433, 1521, 1883, 2222, 3306, 4369,
             5222, 5269, 5432, 5672, 6379, 6432, 6881, 9042, 9092, 11211, 26257, 27017);
 
+    private static final Duration UNTIL_LISTENING = Duration.ofMinutes(1);
+    private static final Duration UNTIL_SETTLED = Duration.ofSeconds(2);
     private static final int BAD_REQUEST = 400;
     private static final int SERVER_ERROR = 500;
 
     /** Records how the services whose images change behave now. A recipe of their own checks that better. */
     void learn() {
+        List<String> urlAnswers = urlAnswers();
+        List<String> listeners = new ArrayList<>();
         List<String> ports = new ArrayList<>();
         List<String> answers = new ArrayList<>();
         for (Container container :
                 service.active(service.settings().data().mountsAreData() ? service.moving() : Set.of())) {
+            if (!PortProbe.listening(container).isEmpty()) {
+                listeners.add(container.service());
+            }
             for (int port : servedPorts(container)) {
                 ports.add(container.service() + " " + port);
-                if (needsProbe(container) && !NOT_HTTP.contains(port)) {
-                    workingScheme(container, port)
+                if (needsProbe(container, !urlAnswers.isEmpty()) && !NOT_HTTP.contains(port)) {
+                    workingScheme(container, port, root(port), ServiceHealth::works)
                             .ifPresent(scheme -> answers.add(container.service() + " " + port + " " + scheme));
                 }
             }
         }
         service.records().store(PORTS, ports);
         service.records().store(ANSWERS, answers);
+        service.records().store(URL_ANSWERS, urlAnswers);
+        service.records().store(LISTENERS, listeners);
     }
 
-    private boolean needsProbe(Container container) {
+    /** The parameter {@code url} may lead through a proxy that a closed release does not answer. These ports serve its path themselves. */
+    private List<String> urlAnswers() {
+        Optional<URI> url =
+                service.settings().url().filter(any -> service.settings().closes());
+        if (url.isEmpty()) {
+            return List.of();
+        }
+        Set<String> proxies = only(service.graph().ofKind(ServiceKind.PROXY), service.stopped());
+        List<String> answers = new ArrayList<>();
+        for (Container container : service.active(union(service.moving(), proxies))) {
+            Set<Integer> ports =
+                    container.exposedPorts().isEmpty() ? PortProbe.listening(container) : servedPorts(container);
+            ports.stream()
+                    .filter(port -> !NOT_HTTP.contains(port))
+                    .forEach(port -> workingScheme(container, port, url.get(), ServiceHealth::succeeds)
+                            .ifPresent(scheme -> answers.add(container.service() + " " + port + " " + scheme)));
+        }
+        return answers;
+    }
+
+    private boolean needsProbe(Container container, boolean urlIsProbed) {
         boolean checkedOtherwise = container.state().health() != Container.Health.UNCHECKED
                 || (container.service().equals(service.name())
-                        && service.settings().hasUrl());
+                        && (service.settings().closes()
+                                ? urlIsProbed
+                                : service.settings().hasUrl()));
         return !checkedOtherwise && !service.graph().kind(container.service()).isStore();
     }
 
-    private Optional<PortProbe.Scheme> workingScheme(Container container, int port) {
-        OptionalInt plain = status(container, port, PortProbe.Scheme.HTTP);
+    private Optional<PortProbe.Scheme> workingScheme(
+            Container container, int port, URI url, Predicate<OptionalInt> good) {
+        OptionalInt plain = status(container, port, PortProbe.Scheme.HTTP, url);
         // A port with TLS gives one of these to plain HTTP, whatever its application does.
         OptionalInt secure = plain.orElse(BAD_REQUEST) == BAD_REQUEST
-                ? status(container, port, PortProbe.Scheme.HTTPS)
+                ? status(container, port, PortProbe.Scheme.HTTPS, url)
                 : OptionalInt.empty();
         if (secure.isPresent()) {
-            return Optional.of(PortProbe.Scheme.HTTPS).filter(any -> works(secure));
+            return Optional.of(PortProbe.Scheme.HTTPS).filter(any -> good.test(secure));
         }
-        return Optional.of(PortProbe.Scheme.HTTP).filter(any -> works(plain));
+        return Optional.of(PortProbe.Scheme.HTTP).filter(any -> good.test(plain));
     }
 
     private static boolean works(OptionalInt status) {
         return status.orElse(SERVER_ERROR) < SERVER_ERROR;
     }
 
+    private static boolean succeeds(OptionalInt status) {
+        return status.orElse(0) / 100 == 2;
+    }
+
+    private static URI root(int port) {
+        return URI.create("http://localhost:" + port + "/");
+    }
+
     /** Empty also for a container without a network, whose port on the host would be another program's. */
-    private OptionalInt status(Container container, int port, PortProbe.Scheme scheme) {
+    private OptionalInt status(Container container, int port, PortProbe.Scheme scheme, URI url) {
         Optional<String> address = container.onHostNetwork()
                 ? Optional.of("127.0.0.1")
                 : container
@@ -84,7 +131,7 @@ record ServiceHealth(ManagedService service) {
                                 .filter(container::isInNamespaceOf)
                                 .flatMap(provider -> provider.address().stream())
                                 .findFirst());
-        return address.isEmpty() ? OptionalInt.empty() : PortProbe.status(address.get(), port, scheme);
+        return address.isEmpty() ? OptionalInt.empty() : PortProbe.status(address.get(), port, scheme, url);
     }
 
     /** The exposed ports that it listens on. A supervisor keeps a container running whose application has crashed. */
@@ -125,6 +172,55 @@ record ServiceHealth(ManagedService service) {
                             .forEach(container -> requireAnswer(
                                     container, Integer.parseInt(row.get(1)), PortProbe.Scheme.valueOf(row.get(2)))));
         }
+        if (records.has(UNVERIFIED) && service.barrier().isClosed()) {
+            service.settings().url().ifPresent(this::requireUrlAnswer);
+            service.active(only(
+                            service.records().lines(STARTED), union(records.lines(LISTENERS), Set.of(service.name()))))
+                    .forEach(this::requireSettled);
+        }
+    }
+
+    /** One port is enough, because another may have answered every path. */
+    private void requireUrlAnswer(URI url) {
+        Optional<ComposeFailure> failure = Optional.empty();
+        for (List<String> row : service.records().rows(URL_ANSWERS)) {
+            int port = Integer.parseInt(row.get(1));
+            for (Container container : service.active(Set.of(row.get(0)))) {
+                boolean givenUp = !container.exposedPorts().isEmpty()
+                        && !container.exposedPorts().contains(port);
+                if (givenUp) {
+                    continue;
+                }
+                OptionalInt status = status(container, port, PortProbe.Scheme.valueOf(row.get(2)), url);
+                if (succeeds(status)) {
+                    return;
+                }
+                String answer = status.isPresent() ? " answers " + status.getAsInt() + " to" : " does not answer";
+                String message = "the service " + container.service() + answer + " the path of url on port " + port;
+                failure = failure.or(() ->
+                        Optional.of(PortProbe.listening(container).contains(port) ? erring(message) : failed(message)));
+            }
+        }
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+    }
+
+    /** No client gains from opening a container that does not listen, and its crash could then not be rolled back. */
+    private void requireSettled(Container container) {
+        Duration patience =
+                service.records().lines(LISTENERS).contains(container.service()) ? UNTIL_LISTENING : UNTIL_SETTLED;
+        boolean unproven = container.state().health() == Container.Health.UNCHECKED
+                && PortProbe.listening(container).isEmpty();
+        if (unproven && startedWithin(container.state(), patience)) {
+            throw failed("the service " + container.service() + " has just started, and listens on no port");
+        }
+    }
+
+    private static boolean startedWithin(Container.State state, Duration time) {
+        return OffsetDateTime.parse(state.startedAt())
+                .toInstant()
+                .isAfter(Instant.now().minus(time));
     }
 
     ComposeFailure stopped() {
@@ -146,9 +242,9 @@ record ServiceHealth(ManagedService service) {
     }
 
     private void requireAnswer(Container container, int port, PortProbe.Scheme scheme) {
-        OptionalInt status = status(container, port, scheme);
+        OptionalInt status = status(container, port, scheme, root(port));
         if (!works(status)) {
-            throw failed("the service " + container.service()
+            throw erring("the service " + container.service()
                     + (status.isPresent() ? " answers " + status.getAsInt() : " does not answer " + scheme)
                     + " on port " + port + ", where it worked before the stop");
         }
@@ -175,8 +271,9 @@ record ServiceHealth(ManagedService service) {
                                 + state.status().label() + ", with exit code " + state.exitCode());
             }
             if (state.health() == Container.Health.STARTING || state.health() == Container.Health.UNHEALTHY) {
-                throw failed("the service " + container.service() + " is "
-                        + state.health().label());
+                String message = "the service " + container.service() + " is "
+                        + state.health().label();
+                throw state.health() == Container.Health.UNHEALTHY ? erring(message) : failed(message);
             }
         }
     }
@@ -196,10 +293,7 @@ record ServiceHealth(ManagedService service) {
         if (state.status() != Container.Status.RUNNING) {
             return Optional.of(state.status().label());
         }
-        boolean keepsCrashing = state.restarts() >= 3
-                && OffsetDateTime.parse(state.startedAt())
-                        .toInstant()
-                        .isAfter(Instant.now().minusSeconds(30));
+        boolean keepsCrashing = state.restarts() >= 3 && startedWithin(state, Duration.ofSeconds(30));
         if (keepsCrashing) {
             return Optional.of(Container.Status.RESTARTING.label());
         }

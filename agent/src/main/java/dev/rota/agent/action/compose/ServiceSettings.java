@@ -4,6 +4,8 @@ import static dev.rota.agent.action.compose.host.ComposeFailure.refused;
 
 import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.compose.rule.DataChoice;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,6 +73,20 @@ record ServiceSettings(Map<String, String> variables) {
     /** Whether the recipe checks an address that the operator has given. */
     boolean hasUrl() {
         return !get("ROTA_COMPOSE_URL").isEmpty();
+    }
+
+    /** That address, if it is a valid one. The recipe's own request reports any other. */
+    Optional<URI> url() {
+        try {
+            return Optional.of(new URI(get("ROTA_COMPOSE_URL"))).filter(url -> url.getRawAuthority() != null);
+        } catch (URISyntaxException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a new release starts closed to clients. The recipe must then open it. */
+    boolean closes() {
+        return !get("ROTA_COMPOSE_CLOSES").isEmpty();
     }
 
     /** The repositories of the product's images; empty for a recipe that manages any image. */

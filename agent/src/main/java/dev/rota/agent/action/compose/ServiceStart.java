@@ -14,6 +14,7 @@ import static dev.rota.agent.action.compose.rule.ServiceSets.only;
 import static dev.rota.agent.action.compose.rule.ServiceSets.union;
 import static dev.rota.agent.action.compose.rule.ServiceSets.where;
 
+import dev.rota.agent.action.api.Stall;
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.ComposeTool;
 import dev.rota.agent.action.compose.host.PortProbe;
@@ -25,6 +26,7 @@ import dev.rota.agent.action.compose.rule.ImageGroups;
 import dev.rota.agent.action.compose.rule.MigrationCommand;
 import dev.rota.agent.action.compose.rule.ServiceKind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +39,7 @@ import java.util.stream.Stream;
 record ServiceStart(ManagedService service) {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration HEALTH_LIMIT = Duration.ofMinutes(15);
+    private static final Duration STALL_LIMIT = Duration.ofMinutes(2);
     private static final Duration HEALTH_LIMIT_AFTER_ABORT = Duration.ofSeconds(30);
     private static final Duration PORT_LIMIT = Duration.ofSeconds(20);
     private static final Duration PORT_LIMIT_WITH_SOCKET = Duration.ofSeconds(3);
@@ -180,20 +183,19 @@ record ServiceStart(ManagedService service) {
         Container container = service.container(name);
         // `compose start` would start the dependencies too. Without --scale, `up` would remove replicas that the files
         // do not ask for.
-        Programs.Answer started = service.change(
-                Set.of(name),
-                List.of(
-                        "up",
-                        "--detach",
-                        "--no-deps",
-                        "--no-recreate",
-                        "--no-build",
-                        "--pull",
-                        "never",
-                        "--scale",
-                        name + "=" + service.containers(Set.of(name)).size(),
-                        "--",
-                        name));
+        List<String> up = List.of(
+                "up",
+                "--detach",
+                "--no-deps",
+                "--no-recreate",
+                "--no-build",
+                "--pull",
+                "never",
+                "--scale",
+                name + "=" + service.containers(Set.of(name)).size(),
+                "--",
+                name);
+        Programs.Answer started = service.barrier().starting(name, () -> service.change(Set.of(name), up));
         if (!started.succeeded()) {
             throw service.failure(container, "Compose cannot start the service " + name + ": " + started.lastLine());
         }
@@ -220,7 +222,15 @@ record ServiceStart(ManagedService service) {
 
     private void awaitHealthy(String name) {
         long began = System.nanoTime();
+        Stall stall = new Stall(STALL_LIMIT);
         while (isUnready(name) && since(began).compareTo(HEALTH_LIMIT) < 0) {
+            if (stall.isReached(
+                    has(name, Container.Health.UNHEALTHY),
+                    Instant.EPOCH.plus(since(began)),
+                    () -> service.docker().activity(service.activeWithCompanions()))) {
+                throw service.failure(
+                        service.container(name), "the service " + name + " is unhealthy; " + stall.describe());
+            }
             if (since(began).compareTo(HEALTH_LIMIT_AFTER_ABORT) > 0
                     && service.settings().isAborted()) {
                 throw new ComposeFailure(
@@ -232,9 +242,12 @@ record ServiceStart(ManagedService service) {
     }
 
     private boolean isUnready(String name) {
+        return has(name, Container.Health.STARTING) || has(name, Container.Health.UNHEALTHY);
+    }
+
+    private boolean has(String name, Container.Health health) {
         return service.active(Set.of(name)).stream()
-                .map(container -> container.state().health())
-                .anyMatch(health -> health == Container.Health.STARTING || health == Container.Health.UNHEALTHY);
+                .anyMatch(container -> container.state().health() == health);
     }
 
     /** Many applications exit if their database is not ready, and rely on the restart policy that Rota has cleared. */
@@ -254,11 +267,10 @@ record ServiceStart(ManagedService service) {
     private void migrate(Set<String> needed) {
         needed.forEach(this::awaitHealthy);
         String command = service.settings().migration();
-        int exit = new OneOffContainer(service)
-                .run(
-                        Stream.concat(Stream.of("--with-entrypoint", "--"), MigrationCommand.words(command).stream())
-                                .toList(),
-                        Optional.empty());
+        List<String> words = Stream.concat(
+                        Stream.of("--with-entrypoint", "--"), MigrationCommand.words(command).stream())
+                .toList();
+        int exit = service.barrier().migrating(() -> new OneOffContainer(service).run(words, Optional.empty()));
         if (exit != 0) {
             throw failed("the migration has failed with exit code " + exit + ": " + command);
         }

@@ -164,6 +164,12 @@ final class ServiceSurvey {
             warn(
                     "the service has no health check, open port or parameter url, so Rota sees only whether its container runs");
         }
+        if (service.settings().closes()) {
+            service.barrier()
+                    .obstacle(service.stopped())
+                    .ifPresent(why -> warn("clients reach a new release before it has passed its checks, because " + why
+                            + "; by default, a failed start is therefore held"));
+        }
         SortedSet<String> unsaved = unsavedDatabases();
         unsaved.forEach(
                 database -> warn(

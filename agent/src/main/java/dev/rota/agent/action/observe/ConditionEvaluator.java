@@ -59,10 +59,11 @@ public final class ConditionEvaluator {
      *
      * @param found what was observed; if the condition fails, also what was expected, or why it cannot be checked
      * @param output what the condition's command or request returned, if the condition fails
+     * @param erring whether the product has answered with an error, rather than not at all
      */
-    public record Answer(boolean holds, String found, String output) {
+    public record Answer(boolean holds, String found, String output, boolean erring) {
         Answer(boolean holds, String found) {
-            this(holds, found, "");
+            this(holds, found, "", false);
         }
     }
 
@@ -143,7 +144,7 @@ public final class ConditionEvaluator {
             }
             throw new IllegalStateException("no answer to " + condition.getClass());
         } catch (ActionFailure e) {
-            return new Answer(false, e.message(), e.output());
+            return new Answer(false, e.message(), e.output(), false);
         } catch (IOException e) {
             return new Answer(false, "cannot check whether " + condition.describe() + ": " + e);
         }
@@ -168,7 +169,7 @@ public final class ConditionEvaluator {
 
     private static Answer answer(ProductQueries.QueryResult asked) {
         return asked.refusal()
-                .map(cause -> new Answer(false, cause, asked.answer()))
+                .map(cause -> new Answer(false, cause, asked.answer(), asked.erring()))
                 .orElseGet(() -> new Answer(true, "found the expected result"));
     }
 

@@ -1,7 +1,9 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.agent.action.api.Activity;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.compose.ComposeCall;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.exec.RunAs;
@@ -34,6 +36,17 @@ public final class ProductLog {
 
     /** The redacted last lines of the first source that has any. */
     public static List<String> tail(StepContext context) throws InterruptedException {
+        List<String> lines = lines(context);
+        return lines.subList(Math.max(0, lines.size() - LINES), lines.size());
+    }
+
+    /** What the product is doing. Outside a container, only its log shows that. */
+    public static Activity activity(StepContext context) throws InterruptedException {
+        Optional<Activity> measured = context.isComposeService() ? ComposeCall.activity(context) : Optional.empty();
+        return measured.isPresent() ? measured.get() : new Activity(lines(context), 0, 0);
+    }
+
+    private static List<String> lines(StepContext context) throws InterruptedException {
         Deadline deadline = Deadline.in(LIMIT, context.clock());
         for (CommandLine source : sources(context)) {
             List<String> lines = KnownSecrets.redactor()
@@ -43,7 +56,7 @@ public final class ProductLog {
                     .map(line -> ProductObserver.cut(line, MAX_LINE))
                     .toList();
             if (!lines.isEmpty()) {
-                return lines.subList(Math.max(0, lines.size() - LINES), lines.size());
+                return lines;
             }
         }
         return List.of();

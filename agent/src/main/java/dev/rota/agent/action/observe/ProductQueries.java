@@ -16,6 +16,7 @@ import dev.rota.contract.Text;
 import dev.rota.contract.Version;
 import dev.rota.contract.Work;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -245,10 +246,10 @@ public final class ProductQueries {
         }
     }
 
-    /** The output of a query, with the reason if it failed. */
-    record QueryResult(String answer, Optional<String> refusal, boolean truncated) {
+    /** The output of a query, with the reason if it failed, and whether the product has answered with an error. */
+    record QueryResult(String answer, Optional<String> refusal, boolean truncated, boolean erring) {
         static QueryResult failed(String answer, String cause) {
-            return new QueryResult(answer, Optional.of(cause), false);
+            return new QueryResult(answer, Optional.of(cause), false, false);
         }
     }
 
@@ -274,7 +275,8 @@ public final class ProductQueries {
                     result.output(),
                     OutputExpectations.mismatch(command, run, result.exit(), result.output())
                             .map(OutputExpectations.Mismatch::text),
-                    result.truncated());
+                    result.truncated(),
+                    direct.isPresent() && result.exit() == ComposeCall.ERRING_EXIT);
         } catch (IOException e) {
             return QueryResult.failed("", name + "cannot be started: " + e.getMessage());
         }
@@ -289,7 +291,11 @@ public final class ProductQueries {
         String name = request.method() + " " + request.url() + " ";
         try {
             HttpClient.Answer answer = HttpClient.send(ContainerAddress.resolve(request, context), limit);
-            return new QueryResult(answer.body(), HttpClient.refusal(request, answer), answer.truncated());
+            return new QueryResult(
+                    answer.body(),
+                    HttpClient.refusal(request, answer),
+                    answer.truncated(),
+                    answer.status() >= HttpURLConnection.HTTP_BAD_REQUEST);
         } catch (IOException e) {
             return QueryResult.failed("", name + "failed: " + e.getMessage());
         }

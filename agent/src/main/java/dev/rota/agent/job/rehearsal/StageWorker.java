@@ -180,6 +180,7 @@ public final class StageWorker {
                 action.alive(),
                 action.within(),
                 action.every(),
+                action.stalled(),
                 action.when());
     }
 

@@ -19,9 +19,9 @@ final class FailureOptions {
             paramLabel = "WHAT",
             completionCandidates = Choices.OnFailures.class,
             description =
-                    "Action when a step or health gate fails: hold waits for an operator (default, except for reconfigure); rollback-node"
+                    "Action when a step or health gate fails: hold waits for an operator; rollback-node"
                             + " rolls the node back and ends the rollout; rollback-all also rolls back the nodes already"
-                            + " upgraded.")
+                            + " upgraded. Default: hold, but reconfigure rolls back, and so does a generic Compose application if that loses nothing.")
     Choices.@Nullable OnFailure then;
 
     @Option(

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.rollout.turn;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.plan.ComposeProject;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -20,9 +21,12 @@ public final class ClientAccess {
 
     /** Whether it was closed during the whole turn. An operator who retries a held start may have started it manually before. */
     public static boolean keptAway(RolloutState s, String node) {
-        boolean retriedByOperator = forward(s, node, Phase.START).size()
-                > s.plan().options().failure().retries() + 1;
-        return neverOpened(s, node) && !retriedByOperator;
+        List<StepRecord> starts = forward(s, node, Phase.START);
+        boolean retriedByOperator = starts.size() > s.plan().options().failure().retries() + 1;
+        boolean proven = starts.stream()
+                .filter(start -> start.outcome() != StepReport.Outcome.REFUSED)
+                .allMatch(start -> start.facts().containsKey(ClientFacts.CLOSED));
+        return neverOpened(s, node) && proven && !retriedByOperator;
     }
 
     /** What a rollback of the node's turn could lose or damage; empty if nothing. */

@@ -117,13 +117,18 @@ final class ShopSteps {
         }
     }
 
-    /** Adds the facts of a step that is done. */
+    /** Adds the facts of a step that has ended. */
     StepResult ends(RunStep order, StepResult result) {
-        if (result.getOutcome() != StepOutcome.STEP_OUTCOME_DONE
-                || shop.server(order.getValuesOrThrow(Values.NODE_NAME)).isEmpty()) {
+        if (shop.server(order.getValuesOrThrow(Values.NODE_NAME)).isEmpty()) {
             return result;
         }
         Step step = new Step(order);
+        if (step.phase == Phase.START && shop.has(Trait.COMPOSE) && step.server.drained) {
+            return result.toBuilder().putFacts(ClientFacts.CLOSED, "yes").build();
+        }
+        if (result.getOutcome() != StepOutcome.STEP_OUTCOME_DONE) {
+            return result;
+        }
         if (step.phase == Phase.MIGRATE && step.upgrades()) {
             step.server.store.migratedIn = step.rollout;
         }

@@ -9,6 +9,8 @@ public final class ComposeFailure extends RuntimeException {
         REFUSED,
         /** Docker or the disk did not do what was asked. */
         FAILED,
+        /** A service runs, and answers with an error. */
+        ERRING,
         /** A program has failed, and has printed why. */
         REPORTED,
         TIMED_OUT,
@@ -31,13 +33,17 @@ public final class ComposeFailure extends RuntimeException {
         return new ComposeFailure(Kind.FAILED, message);
     }
 
+    public static ComposeFailure erring(String message) {
+        return new ComposeFailure(Kind.ERRING, message);
+    }
+
     public Kind kind() {
         return kind;
     }
 
     /** Throws it again if it must end the command, whatever failure the caller would tolerate. */
     public void rethrowIfFinal() {
-        if (kind != Kind.REFUSED && kind != Kind.FAILED) {
+        if (kind != Kind.REFUSED && kind != Kind.FAILED && kind != Kind.ERRING) {
             throw this;
         }
     }

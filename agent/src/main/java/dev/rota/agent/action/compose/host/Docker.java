@@ -1,9 +1,12 @@
 package dev.rota.agent.action.compose.host;
 
 import com.google.gson.JsonParseException;
+import dev.rota.agent.action.api.Activity;
 import dev.rota.agent.action.compose.model.Container;
+import dev.rota.agent.action.compose.model.ContainerLoad;
 import dev.rota.agent.action.compose.model.Image;
 import dev.rota.agent.action.compose.model.JsonFields;
+import dev.rota.agent.action.compose.model.Network;
 import dev.rota.agent.action.compose.model.Volume;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +23,12 @@ public final class Docker {
     /** Keeps the answer of one call well below the limit of a command's output. */
     private static final int INSPECTED_AT_ONCE = 16;
 
+    /** Enough to find a line among those that ten seconds of Rota's own requests cause. */
+    private static final int ACTIVITY_LINES = 500;
+
     private static final int LISTINGS = 4;
-    private static final Pattern ABSENT =
-            Pattern.compile("no such (container|image|object|volume)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern ABSENT = Pattern.compile(
+            "no such (container|image|network|object|volume)|network \\S+ not found", Pattern.CASE_INSENSITIVE);
 
     private final Programs programs;
     private final Optional<EngineSocket> socket;
@@ -95,6 +101,10 @@ public final class Docker {
 
     public Optional<String> imageId(String reference) {
         return image(reference).map(Image::id);
+    }
+
+    public Optional<Network> network(String name) {
+        return inspect("network", name).map(Network::of);
     }
 
     /** The named volumes of these containers, by name. */
@@ -176,9 +186,35 @@ public final class Docker {
 
     /** The last lines of a container's log. */
     public List<String> log(Container container) {
+        return log(container, 20);
+    }
+
+    private List<String> log(Container container, int lines) {
         Programs.Answer log = programs.run(
-                List.of("docker", "logs", "--tail", "20", container.id()), Map.of(), Optional.empty(), true);
+                List.of("docker", "logs", "--tail", String.valueOf(lines), container.id()),
+                Map.of(),
+                Optional.empty(),
+                true);
         return log.succeeded() ? log.text().lines().toList() : List.of();
+    }
+
+    /** What these running containers are doing. It takes about two seconds. */
+    public Activity activity(List<Container> containers) {
+        Programs.Answer stats = attempt(Stream.concat(
+                        Stream.of("stats", "--no-stream", "--format", "{{json .}}", "--"),
+                        containers.stream().map(Container::id))
+                .toList());
+        if (!stats.succeeded()) {
+            throw ComposeFailure.failed("'docker stats' has failed: " + stats.lastLine());
+        }
+        List<ContainerLoad> loads =
+                stats.text().lines().map(line -> ContainerLoad.of(parse(line))).toList();
+        return new Activity(
+                containers.stream()
+                        .flatMap(container -> log(container, ACTIVITY_LINES).stream())
+                        .toList(),
+                loads.stream().mapToDouble(ContainerLoad::cpuPercent).max().orElse(0),
+                loads.stream().mapToLong(ContainerLoad::diskBytes).sum());
     }
 
     public void run(String... words) {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -79,10 +80,10 @@ public final class EngineSocket {
         return Optional.of(containers);
     }
 
-    /** {@code kind} is container, image or volume. */
+    /** {@code kind} is container, image, network or volume. */
     Optional<Response> inspect(String kind, String name) {
         return PLAIN_NAME.matcher(name).matches()
-                ? ask("/" + kind + "s/" + name + (kind.equals("volume") ? "" : "/json"))
+                ? ask("/" + kind + "s/" + name + (Set.of("network", "volume").contains(kind) ? "" : "/json"))
                 : Optional.empty();
     }
 

@@ -3,13 +3,16 @@ package dev.rota.agent.action.compose.host;
 import dev.rota.agent.action.compose.model.Container;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
+import java.net.StandardProtocolFamily;
+import java.net.URI;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -23,6 +26,12 @@ import javax.net.ssl.X509TrustManager;
 
 /** Finds the ports on which a container listens, and how they answer HTTP. */
 public final class PortProbe {
+    /** Marks the requests, so that they reach a release that is closed to clients. RFC 2474 leaves this value to local use. */
+    public static final int DSCP = 0b001111;
+
+    private static final Pattern UNIX_LISTENER =
+            Pattern.compile("^\\S+ \\S+ \\S+ 00010000 \\S+ \\S+ +\\d+ (/[ -~]*)$", Pattern.MULTILINE);
+
     /** Listening on any address. */
     private static final Pattern LISTENER = Pattern.compile("^ *\\d+: 0+:([0-9A-F]{4}) [0:]+ 0A ", Pattern.MULTILINE);
 
@@ -49,6 +58,20 @@ public final class PortProbe {
         return table(container, "unix").contains(" 00010000 ");
     }
 
+    /** The paths in the container. */
+    public static List<Path> unixSockets(Container container) {
+        return UNIX_LISTENER
+                .matcher(table(container, "unix"))
+                .results()
+                .map(found -> Path.of(found.group(1).replaceFirst("^/var/run/", "/run/")))
+                .toList();
+    }
+
+    /** False once its process has ended. */
+    public static boolean hasNetwork(Container container) {
+        return !table(container, "dev").isEmpty();
+    }
+
     private static String table(Container container, String name) {
         try {
             return Files.readString(
@@ -58,15 +81,18 @@ public final class PortProbe {
         }
     }
 
-    /** The status of {@code GET /}; empty if the port gives none. It reads nothing else, and follows no redirect. */
-    public static OptionalInt status(String address, int port, Scheme scheme) {
-        try (Socket plain = new Socket(Proxy.NO_PROXY)) {
+    /** The status of a {@code GET} with the path and the host name of {@code url}; empty if the port gives none. It reads nothing else, and follows no redirect. */
+    public static OptionalInt status(String address, int port, Scheme scheme, URI url) {
+        // An IPv6 socket would not mark the packets that it sends to an IPv4 address.
+        try (Socket plain = SocketChannel.open(StandardProtocolFamily.INET).socket()) {
+            plain.setTrafficClass(DSCP << 2);
             plain.connect(new InetSocketAddress(address, port), LIMIT_MS);
             plain.setSoTimeout(LIMIT_MS);
             Socket socket = scheme == Scheme.HTTP
                     ? plain
                     : anyCertificate().getSocketFactory().createSocket(plain, address, port, true);
-            String request = "GET / HTTP/1.1\r\nHost: localhost:" + port
+            String request = "GET " + target(url) + " HTTP/1.1\r\nHost: "
+                    + url.getRawAuthority().replaceFirst(".*@", "")
                     + "\r\nUser-Agent: rota\r\nAccept: */*\r\nConnection: close\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             Matcher line = STATUS.matcher(
@@ -77,7 +103,12 @@ public final class PortProbe {
         }
     }
 
-    /** No certificate names a container's address, and the request has no secret. */
+    private static String target(URI url) {
+        return (url.getRawPath().isEmpty() ? "/" : url.getRawPath())
+                + (url.getRawQuery() == null ? "" : "?" + url.getRawQuery());
+    }
+
+    /** No certificate names a container's address, and the request does not leave the host. */
     private static SSLContext anyCertificate() throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(

@@ -48,6 +48,18 @@ public record ServiceRecords(Path directory) {
     /** SERVICE PORT SCHEME for what answered HTTP before the stop. */
     public static final String ANSWERS = "answers";
 
+    /** SERVICE PORT SCHEME for what answered the path of the parameter {@code url} before the stop. */
+    public static final String URL_ANSWERS = "url-answers";
+
+    /** The upgraded services that listened on any port before the stop, exposed or not. */
+    public static final String LISTENERS = "listeners";
+
+    /** The services that the next install closes to clients. */
+    public static final String CLOSABLE = "closable";
+
+    /** Exists from the install of a release until it is opened to clients. */
+    public static final String CLOSED = "closed";
+
     /** SERVICE ADDRESS... of the stopped services. */
     public static final String ADDRESSES = "addresses";
 

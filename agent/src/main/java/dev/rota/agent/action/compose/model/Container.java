@@ -78,8 +78,8 @@ public record Container(
         }
     }
 
-    /** {@code address} is empty while the container does not run. */
-    public record Endpoint(String address, Set<String> names) {}
+    /** The addresses are empty while the container does not run. */
+    public record Endpoint(String address, String macAddress, Set<String> names) {}
 
     public static Container of(JsonFields json) {
         JsonFields config = json.at("Config");
@@ -162,7 +162,12 @@ public record Container(
             names.addAll(endpoint.at("DNSNames").texts());
             names.add(name);
             String address = endpoint.at("IPAddress").text();
-            endpoints.put(network, new Endpoint(address.matches("[\\d.]+") ? address : "", names));
+            endpoints.put(
+                    network,
+                    new Endpoint(
+                            address.matches("[\\d.]+") ? address : "",
+                            endpoint.at("MacAddress").text(),
+                            names));
         });
         return endpoints;
     }

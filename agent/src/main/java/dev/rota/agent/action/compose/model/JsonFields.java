@@ -35,7 +35,7 @@ public record JsonFields(JsonElement element) {
         return text().equals("true");
     }
 
-    int number() {
+    public int number() {
         return element.isJsonPrimitive() && element.getAsJsonPrimitive().isNumber() ? element.getAsInt() : 0;
     }
 
