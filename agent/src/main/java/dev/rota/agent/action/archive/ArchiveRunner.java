@@ -31,6 +31,8 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
     private static final long SMALL_BYTES = 2 << 20;
 
     private static final long BYTES_PER_ENTRY = 1024;
+    private static final long SMALL_ENTRIES = SMALL_BYTES / BYTES_PER_ENTRY;
+    private static final long SMALL_INDEX_BYTES = 256 << 10;
     private static final int MAX_OUTPUT = 4000;
     private static final Set<ArchiveJob.Operation> WRITING =
             Set.of(ArchiveJob.Operation.PRECOPY, ArchiveJob.Operation.CREATE, ArchiveJob.Operation.CREATE_UNRECORDED);
@@ -71,16 +73,26 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
             return Bulk.sizeWith(job.archive()) < SMALL_BYTES
                     && ArchiveFormat.of(job.archive()) != ArchiveFormat.TAR_XZ;
         }
-        if (Files.exists(job.precopy())) {
-            return false; // Its index may be large.
-        }
         BackupSource source = new BackupSource(job.paths());
+        AtomicLong entries = new AtomicLong();
         AtomicLong bytes = new AtomicLong();
         for (Path path : job.paths()) {
-            source.visit(
-                    path.toRealPath(), (file, found) -> bytes.addAndGet(found.size() + BYTES_PER_ENTRY) < SMALL_BYTES);
+            source.visit(path.toRealPath(), (file, found) -> {
+                bytes.addAndGet(found.size() + BYTES_PER_ENTRY);
+                return entries.incrementAndGet() < SMALL_ENTRIES;
+            });
         }
-        return bytes.get() < SMALL_BYTES;
+        Path index = job.precopy().resolve(Precopy.INDEX);
+        boolean hasLargeIndex = Files.exists(index) && Files.size(index) >= SMALL_INDEX_BYTES;
+        if (entries.get() >= SMALL_ENTRIES || hasLargeIndex) {
+            return false;
+        }
+        // A backup that lacks room gives up a precopy with outdated files.
+        long copied = Precopy.open(job.precopy(), source, job.paths())
+                .filter(precopy -> !precopy.hasOutdatedCopies())
+                .map(Precopy::unchangedBytes)
+                .orElse(0L);
+        return bytes.get() - copied < SMALL_BYTES;
     }
 
     private ArchiveJob.Result runInWorker(ArchiveJob job) throws ActionFailure, IOException, InterruptedException {
