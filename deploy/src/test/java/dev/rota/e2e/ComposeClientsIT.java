@@ -59,8 +59,9 @@ class ComposeClientsIT {
                     docker run -d --name later --network edge -p 8002:8080 $registry/postgres:15 > /dev/null
                     curl -s -m 5 --retry 5 --retry-all-errors 127.0.0.1:8002/version
                     curl -s -m 1 127.0.0.1:8080/cgi-bin/order || barriers
+                    docker compose --progress quiet run --rm --no-deps web busybox wget -T 3 -qO- db:8080/version
                     cat data/migrated; docker rm -f later
-                    """)).isEqualTo("15\nrota-project-web\n15\nlater");
+                    """)).isEqualTo("15\nrota-project-web\n15\n15\nlater");
             site.sh("touch data/crash");
             assertThat(site.rota("rollouts watch shop", ENDED_BADLY)).contains("rolled back");
             assertThat(site.sh("all_ways_work; lost; barriers")).isEmpty();

@@ -15,16 +15,18 @@ import java.util.stream.Collectors;
  * the rules never hit a later container.
  *
  * @param closed the indexes of the interfaces
+ * @param stores those of databases and caches, which a container that an operator starts during a hold must reach
+ * @param highest the highest index on the host; an interface with a higher one is a newcomer
  */
-record BridgeRules(Set<Integer> closed, Optional<Newcomers> newcomers) {
+record BridgeRules(Set<Integer> closed, Set<Integer> stores, int highest, Optional<Newcomers> newcomers) {
     /** How long newcomers stay closed if no other rules follow, as after a crash of the agent. */
     static final Duration NEWCOMERS_LIMIT = Duration.ofMinutes(1);
 
     /**
-     * A container that is about to start has no interface yet. So all with a higher index than {@code after} may connect to the closed
+     * A container that is about to start has no interface yet. So all newcomers may connect to the closed
      * ones, and are closed themselves in these subnets.
      */
-    record Newcomers(int after, Collection<String> subnets) {}
+    record Newcomers(Collection<String> subnets) {}
 
     /** The statement that creates the table, or adds nothing to one that exists. */
     static String ensure(String table) {
@@ -40,11 +42,13 @@ record BridgeRules(Set<Integer> closed, Optional<Newcomers> newcomers) {
         List<String> sets = new ArrayList<>();
         List<String> rules = new ArrayList<>();
         rules.add("meta skuid 0 ip dscp " + PortProbe.DSCP + " accept");
-        newcomers.ifPresent(any -> rules.add("meta iif > " + any.after() + " accept"));
+        newcomers.ifPresent(any -> rules.add("meta iif > " + highest + " accept"));
+        if (!stores.isEmpty()) {
+            rules.add("meta iif > " + highest + " meta oif " + set(stores) + " accept");
+        }
         if (!closed.isEmpty()) {
-            String ports = closed.stream().sorted().map(String::valueOf).collect(Collectors.joining(", ", "{ ", " }"));
-            rules.add("meta iif " + ports + " accept");
-            rules.add("meta oif " + ports + " goto closed");
+            rules.add("meta iif " + set(closed) + " accept");
+            rules.add("meta oif " + set(closed) + " goto closed");
         }
         newcomers.ifPresent(any -> {
             for (String protocol : List.of("ip", "ip6")) {
@@ -56,8 +60,7 @@ record BridgeRules(Set<Integer> closed, Optional<Newcomers> newcomers) {
                 if (!elements.isEmpty()) {
                     sets.add("set starting_%s { type %s; flags interval, timeout; elements = { %s }; }"
                             .formatted(protocol, six ? "ipv6_addr" : "ipv4_addr", elements));
-                    rules.add("meta oif > %d %s daddr @starting_%s goto closed"
-                            .formatted(any.after(), protocol, protocol));
+                    rules.add("meta oif > %d %s daddr @starting_%s goto closed".formatted(highest, protocol, protocol));
                 }
             }
         });
@@ -71,5 +74,9 @@ record BridgeRules(Set<Integer> closed, Optional<Newcomers> newcomers) {
                 chain from_host { type filter hook output priority -300; jump screen; }
                 }
                 """.formatted(table, String.join("\n", sets), String.join("; ", rules));
+    }
+
+    private static String set(Set<Integer> indexes) {
+        return indexes.stream().sorted().map(String::valueOf).collect(Collectors.joining(", ", "{ ", " }"));
     }
 }

@@ -11,6 +11,7 @@ import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.host.ServiceRecords;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.Network;
+import dev.rota.agent.action.compose.rule.ServiceKind;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -66,7 +67,8 @@ public final class ClientBarrier {
     /** Why these services cannot be closed, as a clause; empty if they can. */
     public Optional<String> obstacle(Set<String> services) {
         List<Container> own = containers(services);
-        BridgeRules trial = new BridgeRules(Set.of(1), Optional.of(new BridgeRules.Newcomers(1, subnets(own))));
+        BridgeRules trial =
+                new BridgeRules(Set.of(1), Set.of(1), 1, Optional.of(new BridgeRules.Newcomers(subnets(own))));
         return new OpenWays(own, this::isBridge, PortProbe::unixSockets)
                 .first()
                 .or(() -> Optional.of(bridges.check(trial.define(table)))
@@ -151,7 +153,7 @@ public final class ClientBarrier {
             breach(state, "a container was started without Rota, or while its agent was down");
         }
         long began = System.nanoTime();
-        filter(state, Optional.of(new BridgeRules.Newcomers(bridges.highestIndex(), subnets(containers(started)))));
+        filter(state, Optional.of(new BridgeRules.Newcomers(subnets(containers(started)))));
         T result = work.get();
         filter(state, Optional.empty());
         if (!started.isEmpty()
@@ -166,13 +168,18 @@ public final class ClientBarrier {
     /** A failure costs only the proof, because the service must start in any case. */
     private void filter(Set<String> state, Optional<BridgeRules.Newcomers> newcomers) {
         Set<Integer> closed = new HashSet<>();
+        Set<Integer> stores = new HashSet<>();
         for (Container container : containers(services(state))) {
             ports(container).ifPresent(closed::addAll);
+            if (ServiceKind.of(container).isStore()) {
+                ports(container).ifPresent(stores::addAll);
+            }
             if (hasUnknownPorts(container)) {
                 breach(state, "the interfaces of " + container.name() + " were not found");
             }
         }
-        String replace = BridgeRules.delete(table) + new BridgeRules(closed, newcomers).define(table);
+        String replace = BridgeRules.delete(table)
+                + new BridgeRules(closed, stores, bridges.highestIndex(), newcomers).define(table);
         if (state.contains(FILTERED)) {
             if (bridges.apply(replace).succeeded()) {
                 return;
