@@ -92,7 +92,8 @@ class ComposeClientsIT {
 
             release(site, "3.0", UNREADY);
             begin(site, "3.0");
-            site.hosts().reboot(FIRST);
+            site.hosts().crash(FIRST);
+            site.hosts().boot(FIRST);
             site.awaitOn(FIRST, "rota why shop | grep 'clients may have written to 3.0'");
             site.sh("touch data/ready; start_clients");
             site.retry("shop", DONE);
