@@ -115,7 +115,7 @@ rota apply "$id" --wait
 stop
 rota-coordinator backup --config site/c.yaml --out early.tar
 rm -r site/data
-rota-coordinator restore --config site/c.yaml --from early.tar
+rota-coordinator restore --config site/c.yaml --from early.tar --keep-operator ada --keep-operator bob
 serve
 await all_serve
 rota hold --release

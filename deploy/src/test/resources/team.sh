@@ -6,7 +6,7 @@ console=https://127.0.0.1:${PORTS[1]}
 issuer=http://127.0.0.1:${PORTS[2]}/realms/company
 
 person() {
-    printf '{"username": "%s", "enabled": true, "firstName": "A", "lastName": "B", "email": "%s@example.org", "groups": [%s],
+    printf '{"username": "%s", "enabled": true, "realmRoles": ["default-roles-company"], "firstName": "A", "lastName": "B", "email": "%s@example.org", "groups": [%s],
       "credentials": [{"type": "password", "value": "password"}]}' "$1" "$1" "$2"
 }
 cp -al "$KEYCLOAK" keycloak 2> /dev/null || cp -a "$KEYCLOAK" keycloak
@@ -18,7 +18,7 @@ cat > keycloak/data/import/company.json << END
  "clients": [{"clientId": "rota", "secret": "secret-of-the-client", "redirectUris": ["$console/oidc/callback"],
    "attributes": {"pkce.code.challenge.method": "S256"},
    "protocolMappers": [{"name": "groups", "protocol": "openid-connect", "protocolMapper": "oidc-group-membership-mapper",
-     "config": {"claim.name": "groups", "full.path": "false", "id.token.claim": "true"}}]}]}
+     "config": {"claim.name": "groups", "full.path": "true", "id.token.claim": "true"}}]}]}
 END
 JAVA_OPTS_APPEND=-XX:TieredStopAtLevel=1 keycloak/bin/kc.sh start-dev --import-realm --http-host 127.0.0.1 --http-port "${PORTS[2]}" > keycloak.log 2>&1 &
 provider=$!
@@ -66,7 +66,7 @@ oidc:
   issuer: $issuer
   client_id: rota
   client_secret: {file: secret}
-  groups: {wiki-team: {role: operator, clusters: [wiki]}}
+  groups: {/wiki-team: {role: operator, clusters: [wiki]}}
 END
 rota-coordinator serve --config c1.yaml > c1.log 2>&1 &
 export ROTA_COORDINATOR=127.0.0.1:$PORT

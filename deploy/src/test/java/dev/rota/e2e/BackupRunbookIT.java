@@ -34,6 +34,7 @@ class BackupRunbookIT {
             runbook.on("demo");
             runbook.set("/var/backups/rota", directory.resolve("backups"));
             runbook.set("CLUSTER", scene.cluster());
+            runbook.set("OPERATOR", "demo");
             runbook.set("ROLLOUT", "shop-1");
             points.set("backup", "n1", Points.BEGIN);
             scene.begin(scene.plan("1.1"));
@@ -45,6 +46,10 @@ class BackupRunbookIT {
             runbook.set("BACKUP", backup);
             assertThat(runbook.run("rota-coordinator verify-backup")).contains("active: 1");
             scene.awaitSucceeded();
+            Path eve = directory.resolve("eve");
+            runbook.shell("rota-coordinator issue operator eve --role admin --data " + rota.data() + " --out " + eve
+                            + " && rota identities revoke eve --reason left")
+                    .orThrow("revoke");
             // The agents see a term that the backup does not have.
             rota.killCoordinator();
             runbook.shell("rota-coordinator raise-term --config " + runbook.config("demo") + " 5000")
@@ -67,6 +72,13 @@ class BackupRunbookIT {
             rota.startCoordinator();
             rota.awaitServing();
 
+            assertThat(runbook.shell("rota hold --release --identity " + eve)
+                            .output()
+                            .replaceAll("\\s+", " "))
+                    .contains("was revoked", "by rota-coordinator restore");
+            runbook.shell("eval \"$(rota tokens create --operator eve --role viewer) --replace --identity " + eve
+                            + "\" && rota identities list --identity " + eve)
+                    .orThrow("admit again");
             assertThat(runbook.run("rota status")).contains("restored from a backup");
             await().atMost(Scene.LONG).until(() -> state(rota).matches("held|paused"));
             assertThat(runbook.run("rota why").replaceAll("\\s+", " ")).contains("which is not in the journal");

@@ -70,6 +70,7 @@ class LostMajorityIT {
                     .until(() -> rota.rota("coordinators", "list").output().contains("lost for good"));
             assertThat(runbook.attempt("rota coordinators list").output()).contains("lost for good");
             runbook.on("c3");
+            runbook.set("OPERATOR", "demo");
             runbook.systemctl("stop");
             coordinators.kill("c3");
             assertThat(runbook.run("rota-coordinator recover")).contains("Voters: c1, c2, c3", "Nothing was changed");

@@ -43,6 +43,7 @@ import dev.rota.coordinator.service.review.ReviewService;
 import dev.rota.coordinator.service.validation.ReleaseCheck;
 import dev.rota.coordinator.web.ConsoleServices;
 import dev.rota.coordinator.web.ReportRenderer;
+import dev.rota.coordinator.web.oidc.AccountRenewals;
 import dev.rota.coordinator.web.oidc.IdentityProvider;
 import io.grpc.BindableService;
 import java.io.IOException;
@@ -175,6 +176,14 @@ public final class CoordinatorApp implements AutoCloseable {
                 coordinator.startReleases(published, catalogue, peers::notes, operations, watchers),
                 watchers);
         IdentityProvider provider = new IdentityProvider(config.oidc());
+        coordinator.onTick(
+                new AccountRenewals(
+                        provider,
+                        coordinator.stateReader(),
+                        coordinator.proposer(),
+                        coordinator.members(),
+                        clock,
+                        watchers)::poll);
         ConsoleServices shared = shared(coordinator, api, sources, provider, audit, peers, watchers);
         services.add(OperatorServices.reviews(shared.reviews()));
         services.add(OperatorServices.rehearsals(shared.rehearsals()));

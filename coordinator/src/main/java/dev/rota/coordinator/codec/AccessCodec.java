@@ -2,6 +2,7 @@ package dev.rota.coordinator.codec;
 
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.access.Access;
+import dev.rota.coordinator.domain.access.Account;
 import dev.rota.coordinator.domain.access.ConsoleSession;
 import dev.rota.coordinator.domain.access.ConsoleSessions;
 import dev.rota.coordinator.domain.access.JoinToken;
@@ -9,6 +10,7 @@ import dev.rota.coordinator.domain.access.KnownCertificate;
 import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.wire.journal.access.v1.AccessChangeRecord;
+import dev.rota.wire.journal.access.v1.AccountRecord;
 import dev.rota.wire.journal.access.v1.CertificateRecord;
 import dev.rota.wire.journal.access.v1.ConsoleChangeRecord;
 import dev.rota.wire.journal.access.v1.ConsoleSessionRecord;
@@ -18,7 +20,7 @@ import dev.rota.wire.journal.access.v1.RevocationRecord;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Encodes and applies changes of tokens, known certificates, revocations and console sessions. */
+/** Encodes and applies changes of tokens, known certificates, revocations, accounts and console sessions. */
 final class AccessCodec {
     private AccessCodec() {}
 
@@ -46,7 +48,20 @@ final class AccessCodec {
                     .setPrincipal(encode(r.principal()))
                     .setBy(r.by())
                     .setReason(r.reason())
-                    .setAtUs(TimeCodec.micros(r.at()));
+                    .setAtUs(TimeCodec.micros(r.at()))
+                    .addAllKept(r.kept());
+        }
+        for (Account a : Deltas.diff(before.accounts(), after.accounts(), b::addRemovedAccounts)
+                .values()) {
+            b.addAccountsBuilder()
+                    .setName(a.name())
+                    .setIssuer(a.issuer())
+                    .setSubject(a.subject())
+                    .setSinceUs(TimeCodec.micros(a.since()))
+                    .setClaimedName(a.claimedName())
+                    .setRole(a.role())
+                    .setRefreshToken(a.refreshToken())
+                    .setConfirmedAtUs(TimeCodec.micros(a.confirmedAt()));
         }
         return b.build();
     }
@@ -76,12 +91,28 @@ final class AccessCodec {
             Principal principal = decode(r.getPrincipal());
             revocations.put(
                     principal.key(),
-                    new Revocation(principal, r.getBy(), r.getReason(), TimeCodec.instant(r.getAtUs())));
+                    new Revocation(
+                            principal, r.getBy(), r.getReason(), TimeCodec.instant(r.getAtUs()), r.getKeptList()));
+        }
+        Map<String, Account> accounts = new TreeMap<>();
+        for (AccountRecord a : change.getAccountsList()) {
+            accounts.put(
+                    a.getName(),
+                    new Account(
+                            a.getName(),
+                            a.getIssuer(),
+                            a.getSubject(),
+                            TimeCodec.instant(a.getSinceUs()),
+                            a.getClaimedName(),
+                            a.getRole(),
+                            a.getRefreshToken(),
+                            TimeCodec.instant(a.getConfirmedAtUs())));
         }
         return new Access(
                 Deltas.apply(before.tokens(), tokens, change.getRemovedTokensList()),
                 Deltas.apply(before.certificates(), certificates, change.getRemovedCertificatesList()),
-                Deltas.apply(before.revocations(), revocations, change.getRemovedRevocationsList()));
+                Deltas.apply(before.revocations(), revocations, change.getRemovedRevocationsList()),
+                Deltas.apply(before.accounts(), accounts, change.getRemovedAccountsList()));
     }
 
     static ConsoleChangeRecord diff(ConsoleSessions before, ConsoleSessions after) {

@@ -37,7 +37,7 @@ record ProviderReader(Function<YamlNode, Path> path) {
                 issuer(map.require("issuer")),
                 map.require("client_id").word(),
                 map.get("client_secret").map(new SecretReader(path)::line).orElse(""),
-                map.get("scopes").map(list -> list.list(YamlNode::word)).orElse(List.of("profile")),
+                map.get("scopes").map(list -> list.list(YamlNode::word)).orElse(List.of("profile", "offline_access")),
                 map.get("name_claim").map(YamlNode::word).orElse("preferred_username"),
                 map.get("groups_claim").map(YamlNode::word).orElse("groups"),
                 map.get("ca").map(node -> authorities(node.map())).orElse(List.of()),

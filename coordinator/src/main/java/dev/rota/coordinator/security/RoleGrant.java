@@ -55,6 +55,11 @@ public record RoleGrant(Role role, SortedSet<String> clusters) {
         });
     }
 
+    /** Whether this allows everything that another grant does. */
+    public boolean includes(RoleGrant other) {
+        return role.includes(other.role) && (!limited() || (other.limited() && clusters.containsAll(other.clusters)));
+    }
+
     public boolean limited() {
         return !clusters.isEmpty();
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.service.console.Person;
 import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.web.oidc.IdentityProvider;
 import dev.rota.coordinator.web.oidc.SignInAttempt;
@@ -96,7 +97,7 @@ final class SignInRoutes {
     Reply returnFromProvider(Exchange exchange) throws Refusal {
         Matcher cookie = ATTEMPT.matcher(exchange.cookie(ATTEMPT_COOKIE));
         boolean begunHere = cookie.matches();
-        IdentityProvider.Account account;
+        Person account;
         try {
             account = provider.finish(attempt(begunHere ? cookie.group(1) : ""), exchange::field);
         } catch (Refusal e) {
@@ -105,7 +106,7 @@ final class SignInRoutes {
                     : e;
         }
         Identity.Operator person = new Identity.Operator(
-                account.name(),
+                sessions.name(account),
                 account.grant()
                         .orElseThrow(() -> exchange.denied(
                                 Optional.empty(), "SignIn", "no group of " + account.name() + " has a role in Rota")));
@@ -113,7 +114,7 @@ final class SignInRoutes {
                 Optional.of(person),
                 "SignIn",
                 Empty.getDefaultInstance(),
-                () -> Exchange.await(sessions.signIn(person)));
+                () -> Exchange.await(sessions.signIn(account)));
         String path = new String(HexFormat.of().parseHex(cookie.group(2)), StandardCharsets.UTF_8);
         return withCookie(Reply.redirect(LOCAL_PATH.matcher(path).matches() ? path : "/"), session);
     }

@@ -37,6 +37,7 @@ import dev.rota.coordinator.service.audit.ApprovalService;
 import dev.rota.coordinator.service.audit.AuditService;
 import dev.rota.coordinator.service.audit.AuditTrail;
 import dev.rota.coordinator.service.console.ConsoleQueries;
+import dev.rota.coordinator.service.console.Person;
 import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
 import dev.rota.coordinator.service.request.ScriptRequests;
@@ -110,6 +111,11 @@ final class ClusterRightsTest {
 
     private static Identity.Operator operator(String name, String grant) {
         return new Identity.Operator(name, RoleGrant.parse(grant).orElseThrow());
+    }
+
+    private static Person person(Identity.Operator operator) {
+        return new Person(
+                "https://id.example.org", operator.name(), operator.name(), Optional.of(operator.grant()), "");
     }
 
     @BeforeEach
@@ -430,8 +436,8 @@ final class ClusterRightsTest {
         ConsoleHandler console = new ConsoleHandler(services);
         try (HttpListener listener = HttpListener.start(
                 "web", new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.empty(), console)) {
-            String other = services.sessions().signIn(OTHER).join();
-            String owner = services.sessions().signIn(OWNER).join();
+            String other = services.sessions().signIn(person(OTHER)).join();
+            String owner = services.sessions().signIn(person(OWNER)).join();
             for (String route : new TreeSet<>(console.routes())) {
                 HttpResponse<String> page = visit(listener, other, route);
                 assertThat(page.statusCode()).as(route).isEqualTo(FILTERED.contains(route) ? 200 : 403);
@@ -459,7 +465,7 @@ final class ClusterRightsTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Optional.empty(),
                 new ConsoleHandler(services))) {
-            String owner = services.sessions().signIn(OWNER).join();
+            String owner = services.sessions().signIn(person(OWNER)).join();
             assertThat(visit(listener, owner, "GET /clusters/chat").body()).contains("/clusters/chat/reload");
             HttpResponse<String> created = visit(listener, owner, "POST /clusters/chat/reload", "modules=carts");
             assertThat(created.statusCode()).as(created.body()).isEqualTo(303);

@@ -26,6 +26,9 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /** An identity provider on loopback, whose next ID token the test can spoil. */
@@ -47,13 +50,19 @@ final class MockProvider implements AutoCloseable {
     volatile UnaryOperator<JWTClaimsSet.Builder> claims = UnaryOperator.identity();
     volatile Signature signature = Signature.GOOD;
     volatile String userInfo = "{\"sub\": \"1\"}";
+    volatile boolean disabled;
+    volatile boolean keysFail;
+    volatile boolean issuesRefreshTokens = true;
+
+    /** Each works once. */
+    private final Set<String> refreshTokens = ConcurrentHashMap.newKeySet();
 
     MockProvider() throws IOException, JOSEException {
         server.createContext(
                 "/.well-known/openid-configuration", exchange -> send(exchange, 200, """
     {"issuer": "%1$s", "authorization_endpoint": "%1$s/authorize", "token_endpoint": "%1$s/token", "jwks_uri": "%1$s/keys",
      "userinfo_endpoint": "%1$s/user", "subject_types_supported": ["public"], "response_types_supported": ["code"]}""".formatted(issuer())));
-        server.createContext("/keys", exchange -> send(exchange, 200, new JWKSet(key).toString()));
+        server.createContext("/keys", exchange -> send(exchange, keysFail ? 503 : 200, new JWKSet(key).toString()));
         server.createContext("/user", exchange -> send(exchange, 200, userInfo));
         server.createContext("/token", this::token);
         server.start();
@@ -76,21 +85,31 @@ final class MockProvider implements AutoCloseable {
     private void token(HttpExchange exchange) throws IOException {
         Map<String, List<String>> form =
                 URLUtils.parseParameters(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
-        CodeChallenge proof = CodeChallenge.compute(
-                CodeChallengeMethod.S256,
-                new CodeVerifier(form.getOrDefault("code_verifier", List.of()).get(0)));
-        if (!proof.getValue().equals(parameter("code_challenge"))) {
+        if (disabled || !accepts(form)) {
             send(exchange, 400, "{\"error\": \"invalid_grant\"}");
             return;
         }
+        String next = UUID.randomUUID().toString();
+        refreshTokens.add(next);
         try {
             send(
                     exchange,
                     200,
-                    "{\"token_type\": \"Bearer\", \"access_token\": \"a\", \"id_token\": \"" + idToken() + "\"}");
+                    "{\"token_type\": \"Bearer\", \"access_token\": \"a\", \"id_token\": \"" + idToken() + "\""
+                            + (issuesRefreshTokens ? ", \"refresh_token\": \"" + next + "\"}" : "}"));
         } catch (JOSEException e) {
             throw new IOException(e);
         }
+    }
+
+    private boolean accepts(Map<String, List<String>> form) {
+        if (form.containsKey("refresh_token")) {
+            return refreshTokens.remove(form.get("refresh_token").get(0));
+        }
+        CodeChallenge proof = CodeChallenge.compute(
+                CodeChallengeMethod.S256,
+                new CodeVerifier(form.getOrDefault("code_verifier", List.of()).get(0)));
+        return proof.getValue().equals(parameter("code_challenge"));
     }
 
     private String idToken() throws JOSEException {

@@ -10,6 +10,9 @@ import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.SnapshotCodec;
 import dev.rota.coordinator.config.CoordinatorConfig;
+import dev.rota.coordinator.domain.access.Access;
+import dev.rota.coordinator.domain.access.KnownCertificate;
+import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.journal.RaftJournal;
 import dev.rota.coordinator.journal.storage.DiskFiles;
@@ -35,6 +38,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -103,6 +107,38 @@ class RecoveryCommandsTest {
                 .extracting(event -> event.request().action())
                 .containsExactly("restore-coordinator");
         assertThat(out.toString()).contains(file() + ": verified", "revocations", "audit events", "join tokens");
+    }
+
+    @Test
+    void onlyTheKeptOperatorsAndLaterCertificatesAreAdmitted() throws IOException, JournalException {
+        journal("c1", "c2", "c3");
+        Instant earlier = Instant.now().minusSeconds(5);
+        backup();
+
+        assertThat(restore("--keep-operator", "*")).isEqualTo(2);
+        assertThat(restore("--keep-operator", "ada")).as(err.toString()).isZero();
+        assertThat(recover("--keep-operator", "ada")).isZero();
+
+        assertThat(out.toString()).contains("All operators but ada are revoked");
+        for (Path data : List.of(fresh("data"), old("data"))) {
+            Access access = serve(data).registry().access();
+            assertThat(admits(access, Principal.operator("eve"), earlier)).isFalse();
+            assertThat(admits(access, Principal.operator("eve"), Instant.now().truncatedTo(ChronoUnit.SECONDS)))
+                    .isTrue();
+            assertThat(admits(access, Principal.operator("ada"), earlier)).isTrue();
+            assertThat(admits(access, new Principal(Principal.Kind.AGENT, "n1"), earlier))
+                    .isTrue();
+
+            Access again = access.revokingOperators(List.of("eve"), "restore", "", Instant.now());
+            assertThat(admits(again, Principal.operator("eve"), earlier))
+                    .as("after a second restore")
+                    .isFalse();
+        }
+    }
+
+    private static boolean admits(Access access, Principal principal, Instant issued) {
+        return access.revocationOf(new KnownCertificate(principal, "", issued, Instant.MAX, true))
+                .isEmpty();
     }
 
     @Test
@@ -341,8 +377,8 @@ class RecoveryCommandsTest {
         return run(options, "backup", "--config", old("c.yaml").toString(), "--out", file().toString());
     }
 
-    private int restore() {
-        return run("restore", "--config", fresh("c.yaml").toString(), "--from", file().toString());
+    private int restore(String... options) {
+        return run(options, "restore", "--config", fresh("c.yaml").toString(), "--from", file().toString());
     }
 
     private int recover(String... options) {

@@ -8,6 +8,7 @@ import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.artifact.DirectoryArtifactStore;
 import dev.rota.coordinator.codec.SnapshotCodec;
 import dev.rota.coordinator.config.CoordinatorConfig;
+import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.fixture.Recordings;
 import dev.rota.coordinator.journal.RaftJournal;
@@ -131,7 +132,9 @@ class ReleasedInstallationTest {
                         r -> r.report().orElseThrow().passed(0))
                 .containsExactly(tuple("chat", "n1", true));
         assertThat(registry.access().revocations().values())
-                .map(revocation -> revocation.principal().name())
+                .map(revocation -> revocation.principal())
+                .filteredOn(principal -> !principal.equals(Principal.ALL_OPERATORS))
+                .map(Principal::name)
                 .containsExactly("eve");
         assertThat(registry.access().tokens()).hasSize(fromBackup ? 0 : 1);
         assertThat(registry.audit().events().values())
@@ -230,7 +233,9 @@ class ReleasedInstallationTest {
         Path fresh = directory.resolve("fresh");
         StringWriter output = new StringWriter();
         PrintWriter out = new PrintWriter(output, true);
-        String[] restore = {"restore", "--config", fresh + "/c.yaml", "--from", directory + "/backup.tar"};
+        String[] restore = {
+            "restore", "--config", fresh + "/c.yaml", "--from", directory + "/backup.tar", "--keep-operator", "bob"
+        };
         assertThat(Main.run(restore, out, out)).as(output::toString).isZero();
         return fresh;
     }

@@ -1,6 +1,8 @@
 package dev.rota.coordinator.app.recovery;
 
 import dev.rota.coordinator.app.common.DataLayout;
+import dev.rota.coordinator.domain.access.Principal;
+import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -14,7 +16,11 @@ final class NextSteps {
     static void print(PrintWriter out, ConfigOutline config, CoordinatorState state, String lost) {
         out.println();
         out.println(lost + " are lost: rollouts, releases, nodes, windows, freezes, approvals, audit events and");
-        out.println("revocations. A certificate whose revocation is lost works again. All join tokens were deleted.");
+        out.println("revocations. All join tokens were deleted.");
+        state.registry()
+                .access()
+                .revocationOf(Principal.ALL_OPERATORS)
+                .ifPresent(all -> printRevoked(out, config, all));
         List<String> missing = Backup.expectedArtifacts(state, true).stream()
                 .filter(sha256 -> !Files.exists(BackupLayout.artifact(config.data(), sha256)))
                 .toList();
@@ -47,12 +53,20 @@ final class NextSteps {
         out.println();
         out.println("Next:");
         out.println("  - Start the coordinator, and wait until 'rota status' shows every agent as connected.");
-        out.println("  - Repeat lost revocations ('rota identities revoke'), then the other lost changes.");
+        out.println("  - Repeat lost revocations of nodes ('rota identities revoke'), then the other lost changes.");
         out.println("  - Run 'rota doctor' for each cluster, then 'rota hold --release'.");
         if (!config.peers().isEmpty()) {
             out.println(
                     "  - Start each other coordinator with an empty journal, and run 'rota coordinators add NAME'.");
             out.println("    On a new host, use the command that 'rota tokens create --coordinator NAME' prints.");
         }
+    }
+
+    private static void printRevoked(PrintWriter out, ConfigOutline config, Revocation all) {
+        out.println();
+        out.println("All operators" + (all.kept().isEmpty() ? "" : " but " + String.join(", ", all.kept()))
+                + " are revoked, with their approvals and scripts. An admin admits them");
+        out.println("again with 'rota tokens create'. If no admin is left, run this here:");
+        out.println("  rota-coordinator issue operator NAME --role admin --data " + config.data() + " --out DIR");
     }
 }

@@ -37,6 +37,9 @@ public final class RecoverCommand implements Callable<Integer> {
     private boolean dryRun;
 
     @Mixin
+    private KeptOperators operators;
+
+    @Mixin
     private PeerCheck peers;
 
     @Spec
@@ -85,8 +88,8 @@ public final class RecoverCommand implements Callable<Integer> {
         }
         peers.requireStopped(config);
         Instant now = Instant.now();
-        JournalState state =
-                RecoveryHold.apply(latest, "recover", config.name(), "recovered from a lost majority", now);
+        JournalState state = RecoveryHold.apply(
+                latest, "recover", config.name(), "recovered from a lost majority", operators.names(), now);
         Generation generation = Generation.after(roster.cluster(), journal.term(), journal.last(), now);
         Path copy = config.data().resolve("journal.before-" + generation.number());
         keep(path, copy);

@@ -3,6 +3,7 @@ package dev.rota.coordinator.app.recovery;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.access.Access;
+import dev.rota.coordinator.domain.access.Account;
 import dev.rota.coordinator.domain.access.ConsoleSessions;
 import dev.rota.coordinator.domain.audit.AuditEvent;
 import dev.rota.coordinator.domain.audit.AuditLog;
@@ -29,8 +30,9 @@ final class RecoveryHold {
 
     private RecoveryHold() {}
 
-    /** Applies the hold for a command of this program, which {@code cause} describes to operators. */
-    static JournalState apply(JournalState before, String command, String coordinator, String cause, Instant time) {
+    /** Applies the hold for a command of this program, which {@code cause} describes to operators, and revokes all operators but the kept ones. */
+    static JournalState apply(
+            JournalState before, String command, String coordinator, String cause, List<String> kept, Instant time) {
         String by = PROGRAM + command;
         Instant now = time.truncatedTo(ChronoUnit.MILLIS);
         String earlier = before.state()
@@ -60,6 +62,12 @@ final class RecoveryHold {
                 .orElse(registry.audit());
         // A token or link that was used later would otherwise work a second time, and a closed session would reopen.
         Access access = registry.access().withoutTokens(token -> true);
+        for (Account account : access.accounts().values()) {
+            access = access.with(account.ended());
+        }
+        // Any revocation may be lost. Certificates are dated to the second, and one that is issued next must be valid.
+        access = access.revokingOperators(
+                kept, by, cause, now.truncatedTo(ChronoUnit.SECONDS).minusMillis(1));
         return decide(
                 state,
                 new Entry.RegistryChanged(

@@ -46,6 +46,9 @@ public final class RestoreCommand implements Callable<Integer> {
     private RepositoryOptions repository;
 
     @Mixin
+    private KeptOperators operators;
+
+    @Mixin
     private PeerCheck peers;
 
     @Spec
@@ -86,7 +89,12 @@ public final class RestoreCommand implements Callable<Integer> {
         peers.requireStopped(config);
         Instant now = Instant.now();
         JournalState state = RecoveryHold.apply(
-                backup.state(), "restore", config.name(), "restored from a backup of " + manifest.createdAt(), now);
+                backup.state(),
+                "restore",
+                config.name(),
+                "restored from a backup of " + manifest.createdAt(),
+                operators.names(),
+                now);
         Generation generation = Generation.after(manifest.cluster(), manifest.term(), manifest.index(), now);
         restoration.run(generation, state.snapshot());
 

@@ -32,6 +32,7 @@ public record CertificateOwners(Map<String, String> accounts) {
 
     private String person(String name) {
         String account = accounts.getOrDefault(name, "");
-        return account.isEmpty() ? name : ProviderNames.PREFIX + account;
+        // A second account of one name may be the same person's, as after a move to another issuer.
+        return ProviderNames.withoutNumber(account.isEmpty() ? name : ProviderNames.PREFIX + account);
     }
 }

@@ -37,6 +37,16 @@ public record ConsoleSessions(SortedMap<String, ConsoleSession> all) {
         return new ConsoleSessions(TreePMap.fromSortedMap(all).minusAll(dropped).plus(session.id(), session));
     }
 
+    /** Without this operator's sessions and links. */
+    public ConsoleSessions without(Principal holder) {
+        return new ConsoleSessions(TreePMap.fromSortedMap(all)
+                .minusAll(of(holder).map(ConsoleSession::id).toList()));
+    }
+
+    public Stream<ConsoleSession> of(Principal holder) {
+        return all.values().stream().filter(s -> s.certificate().principal().equals(holder));
+    }
+
     public ConsoleSessions without(String id) {
         return new ConsoleSessions(TreePMap.fromSortedMap(all).minus(id));
     }

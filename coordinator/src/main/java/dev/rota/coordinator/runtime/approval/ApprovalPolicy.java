@@ -2,7 +2,9 @@ package dev.rota.coordinator.runtime.approval;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.access.Account;
 import dev.rota.coordinator.domain.access.Principal;
+import dev.rota.coordinator.domain.access.ProviderNames;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.coordinator.domain.audit.Approval;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -115,6 +117,35 @@ public final class ApprovalPolicy {
         return revocationOf(operator)
                 .filter(revocation -> !revocation.at().isBefore(submitted))
                 .map(revocation -> "operator " + operator + " was revoked by " + revocation.by());
+    }
+
+    /** Says so if the identity provider has refused to renew an operator's rights. */
+    public Optional<String> endedAtProvider(String operator) {
+        return state.get()
+                .registry()
+                .access()
+                .account(operator)
+                .filter(Account::isEnded)
+                .map(account -> "the identity provider no longer confirms the rights of " + operator);
+    }
+
+    /** Why the identity provider does not currently vouch for the submitter of a standing script, with the remedy. */
+    public Optional<String> unconfirmed(String operator, Instant submitted, Instant now) {
+        if (!ProviderNames.valid(operator) || !config.keepsAccounts()) {
+            return Optional.empty();
+        }
+        Optional<Account> account = state.get()
+                .registry()
+                .access()
+                .account(operator)
+                .filter(known -> !known.since().isAfter(submitted));
+        if (account.isEmpty()) {
+            return Optional.of(
+                    "an earlier version did not record which account " + operator + " is; submit the script again");
+        }
+        return account.filter(known -> !known.isConfirmed(now))
+                .map(known -> "the identity provider has not renewed the rights of " + operator
+                        + "; they must sign in to the console, or another operator must submit the script again");
     }
 
     static Refusal refusal(String sentence) {

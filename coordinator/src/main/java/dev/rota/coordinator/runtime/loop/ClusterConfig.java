@@ -160,6 +160,11 @@ public final class ClusterConfig {
                 : configured;
     }
 
+    /** Whether the journal has the accounts of the people who sign in through the identity provider. */
+    public boolean keepsAccounts() {
+        return featureLevel.getAsInt() >= FeatureLevel.KEPT_WRITES;
+    }
+
     /** Whether a second operator must approve the plans of a cluster. */
     public boolean requiresApproval(String cluster) {
         return checks(cluster).approval();

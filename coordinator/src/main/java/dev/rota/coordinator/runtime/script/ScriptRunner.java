@@ -162,7 +162,8 @@ public final class ScriptRunner {
         if (!run.begins() || run.cleansUp() || begun(run).isPresent()) {
             return Optional.empty();
         }
-        Optional<String> revoked = approvals.revokedSince(run.by(), run.authorizedAt());
+        Optional<String> revoked =
+                approvals.revokedSince(run.by(), run.authorizedAt()).or(() -> approvals.endedAtProvider(run.by()));
         if (revoked.isPresent()) {
             return Optional.of(new RunEvent.Halted(DiagnosticCode.SCRIPT_BLOCKED.name(), revoked.get(), now()));
         } else if (idle || run.work().isEmpty()) {

@@ -136,9 +136,10 @@ public final class StandingScripts {
 
     /** Why the script needs an operator before it can run again. */
     public Optional<String> obstacle(StandingScript standing) {
-        return new ApprovalPolicy(state, config)
-                .revokedSince(standing.by(), standing.submittedAt())
+        ApprovalPolicy policy = new ApprovalPolicy(state, config);
+        return policy.revokedSince(standing.by(), standing.submittedAt())
                 .map(revoked -> revoked + "; another operator must submit the script again")
+                .or(() -> policy.unconfirmed(standing.by(), standing.submittedAt(), clock.now()))
                 .or(() -> standing.script().clusters().stream()
                         .filter(config::requiresApproval)
                         .findFirst()

@@ -47,6 +47,9 @@ public final class IdentityService {
                     RefusalCode.REVOKED,
                     "the certificate of " + certificate.principal() + " was revoked at "
                             + revocation.get().at().truncatedTo(ChronoUnit.SECONDS)
+                            + (revocation.get().principal().equals(Principal.ALL_OPERATORS)
+                                    ? " by " + revocation.get().by()
+                                    : "")
                             + "; ask an admin to run 'rota tokens create "
                             + (certificate.principal().kind() == Principal.Kind.AGENT
                                     ? "--node "
@@ -63,6 +66,7 @@ public final class IdentityService {
                     Stream.concat(
                                     access.certificates().values().stream().map(KnownCertificate::principal),
                                     access.revocations().values().stream().map(Revocation::principal))
+                            .filter(principal -> !principal.equals(Principal.ALL_OPERATORS))
                             .distinct()
                             .sorted(Comparator.comparing(Principal::key))
                             .toList());
@@ -81,7 +85,8 @@ public final class IdentityService {
                 Access access = records.withObserved();
                 List<Principal> principals = principals(access, q);
                 for (Principal principal : principals) {
-                    access = revoked(access, principal, by, q.getReason().strip());
+                    access = access.revoking(
+                            principal, by, q.getReason().strip(), clock.now().truncatedTo(ChronoUnit.MILLIS));
                 }
                 records.put(q.getRequestId(), access);
                 return view(records.get(), principals);
@@ -89,25 +94,16 @@ public final class IdentityService {
         });
     }
 
-    private Access revoked(Access access, Principal principal, String by, String reason) {
-        // The host that issued a certificate may have a clock that is ahead.
-        Instant at = Stream.of(
-                        Optional.of(clock.now().truncatedTo(ChronoUnit.MILLIS)),
-                        access.certificateOf(principal).map(KnownCertificate::issuedAt),
-                        access.revocationOf(principal).map(Revocation::at))
-                .flatMap(Optional::stream)
-                .max(Comparator.naturalOrder())
-                .orElseThrow();
-        boolean operator = principal.kind() == Principal.Kind.OPERATOR;
-        return access.with(new Revocation(principal, by, reason, at))
-                .withoutTokens(token -> token.principal().equals(principal)
-                        || (operator && token.by().equals(principal.name())));
-    }
-
     /** A certificate from {@code issue} may never have been used, so an unknown name is revoked for both kinds. */
     private static List<Principal> principals(Access access, RevokeIdentityRequest q) throws Refusal {
         if (ProviderNames.valid(q.getName())) {
-            return List.of(new Principal(Principal.Kind.OPERATOR, q.getName()));
+            // The admin may know the person by the name that they now have at the provider.
+            List<Principal> people = access.accounts().values().stream()
+                    .filter(account -> account.name().equalsIgnoreCase(q.getName())
+                            || account.claimedName().equalsIgnoreCase(q.getName()))
+                    .map(account -> Principal.operator(account.name()))
+                    .toList();
+            return people.isEmpty() ? List.of(Principal.operator(q.getName())) : people;
         }
         List<Principal> candidates = Stream.of(Principal.Kind.AGENT, Principal.Kind.OPERATOR)
                 .filter(kind -> q.getKind().isEmpty() || kind.label().equals(q.getKind()))

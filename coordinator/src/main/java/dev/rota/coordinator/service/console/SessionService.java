@@ -8,8 +8,10 @@ import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.ConsoleSession;
 import dev.rota.coordinator.domain.access.ConsoleSessions;
 import dev.rota.coordinator.domain.access.KnownCertificate;
+import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.access.ProviderNames;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.ledger.Registry;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Futures;
@@ -132,22 +134,34 @@ public final class SessionService {
         });
     }
 
-    /** Starts a session for a user whom the identity provider has authenticated, and returns its cookie. */
-    public CompletableFuture<String> signIn(Identity.Operator person) {
+    /** The name under which a person acts. */
+    public String name(Person person) {
+        return AccountChanges.name(state.get().registry().access(), person);
+    }
+
+    /** Starts a session for a user with a role whom the identity provider has authenticated, and returns its cookie. */
+    public CompletableFuture<String> signIn(Person person) {
         String key = secret();
         String cookie = key + "." + secret();
         return change(() -> {
             members.requireLevel(FeatureLevel.TEAMS, "signing in through an identity provider");
             Instant now = clock.now().truncatedTo(ChronoUnit.MILLIS);
+            Principal operator = Principal.operator(name(person));
+            Registry registry = keepsAccounts()
+                    ? AccountChanges.confirmed(state.get().registry(), person, now)
+                    : state.get().registry();
+            // This sign-in may itself have revoked the person's earlier role.
+            Instant issued = registry.access()
+                    .revocationOf(operator)
+                    .map(revocation -> revocation.at().plusMillis(1))
+                    .filter(now::isBefore)
+                    .orElse(now);
             KnownCertificate proof = new KnownCertificate(
-                    person.principal(), person.roleLabel(), now, now.plus(SESSION_LIFETIME), false);
-            put(
-                    "",
-                    sessions()
-                            .with(
-                                    session(Digest.sha256(key), proof, SESSION_LIFETIME)
-                                            .withCookie(members.own(), Digest.sha256(cookie)),
-                                    now));
+                    operator, person.grant().orElseThrow().label(), issued, now.plus(SESSION_LIFETIME), false);
+            ConsoleSession session = session(Digest.sha256(key), proof, SESSION_LIFETIME)
+                    .withCookie(members.own(), Digest.sha256(cookie));
+            var unused = proposer.propose(new Entry.RegistryChanged(
+                    "", "", registry.with(registry.console().with(session, now))));
             return cookie;
         });
     }
@@ -190,12 +204,28 @@ public final class SessionService {
                 .filter(expected)
                 .orElseThrow(() -> new Refusal(Refusal.Kind.DENIED, otherwise));
         Access access = state.get().registry().access();
-        if (ProviderNames.valid(session.certificate().principal().name())
-                && access.revocationOf(session.certificate()).isPresent()) {
-            throw new Refusal(Refusal.Kind.DENIED, RefusalCode.REVOKED, "an admin has ended your session");
+        if (ProviderNames.valid(session.certificate().principal().name())) {
+            requireCurrent(access, session.certificate());
         }
         IdentityService.requireNotRevoked(access, session.certificate());
         return session;
+    }
+
+    private void requireCurrent(Access access, KnownCertificate proof) throws Refusal {
+        if (access.revocationOf(proof).isPresent()) {
+            throw new Refusal(
+                    Refusal.Kind.DENIED, RefusalCode.REVOKED, "your session has ended, because rights were withdrawn");
+        }
+        boolean confirmed = access.account(proof.principal().name())
+                .filter(account -> account.isConfirmed(clock.now()))
+                .isPresent();
+        if (keepsAccounts() && !confirmed) {
+            throw new Refusal(Refusal.Kind.DENIED, "the identity provider has not renewed your session");
+        }
+    }
+
+    private boolean keepsAccounts() {
+        return members.featureLevel() >= FeatureLevel.KEPT_WRITES;
     }
 
     private ConsoleSession session(String id, KnownCertificate certificate, Duration lifetime) {

@@ -5,9 +5,11 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.oauth2.sdk.ParseException;
 import dev.rota.coordinator.config.ProviderSettings;
+import dev.rota.coordinator.domain.access.Account;
 import dev.rota.coordinator.domain.access.ProviderNames;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.RoleGrant;
+import dev.rota.coordinator.service.console.Person;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Collection;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,9 +36,13 @@ public final class IdentityProvider {
         this.settings = settings;
     }
 
-    /** Applies to later sign-ins. */
+    /** Applies to later sign-ins, and makes {@link AccountRenewals} ask about everyone who has signed in. */
     public void configure(Optional<ProviderSettings> reloaded) {
         settings = reloaded;
+    }
+
+    Optional<ProviderSettings> settings() {
+        return settings;
     }
 
     public boolean configured() {
@@ -48,7 +55,7 @@ public final class IdentityProvider {
     }
 
     /** Verifies the provider's answer, whose parameters are empty if absent. */
-    public Account finish(SignInAttempt attempt, UnaryOperator<String> parameters) throws Refusal {
+    public Person finish(SignInAttempt attempt, UnaryOperator<String> parameters) throws Refusal {
         if (!attempt.hasState(parameters.apply("state"))) {
             throw denied("this sign-in has expired, or began in another browser");
         }
@@ -62,20 +69,41 @@ public final class IdentityProvider {
             if (!issuer.isEmpty() && !issuer.equals(client.settings().issuer().toString())) {
                 throw new BadJOSEException("the answer comes from another issuer");
             }
-            return account(client.settings(), client.claims(attempt, code));
+            Person person = person(client.settings(), client.signIn(attempt, code));
+            if (person.refreshToken().isEmpty()) {
+                LOG.warn(
+                        "the identity provider issued no refresh token, so the rights of {} end after {} minutes; allow refresh tokens and the scope offline_access",
+                        person.name(),
+                        Account.VALIDITY.toMinutes());
+            }
+            return person;
         });
     }
 
-    /**
-     * An authenticated person.
-     *
-     * @param grant empty if none of their groups has a role
-     */
-    public record Account(String name, Optional<RoleGrant> grant) {}
+    /** Asks the provider about a person again. Empty if it no longer vouches for them; a refusal if it has not said. */
+    Optional<Person> renew(Account account, Consumer<String> rotated) throws Refusal {
+        if (settings.filter(current -> current.issuer().toString().equals(account.issuer()))
+                .isEmpty()) {
+            return Optional.empty();
+        }
+        return call(client -> {
+            if (!client.settings().issuer().toString().equals(account.issuer())) {
+                throw new BadJOSEException("the issuer has just changed");
+            }
+            try {
+                return Optional.of(
+                        person(client.settings(), client.renew(account.subject(), account.refreshToken(), rotated)));
+            } catch (ProviderClient.GrantRefusedException e) {
+                LOG.info("the rights of {} have ended: {}", account.name(), printable(e.getMessage()));
+                return Optional.empty();
+            }
+        });
+    }
 
-    private static Account account(ProviderSettings settings, Map<String, Object> claims) throws BadJOSEException {
+    private static Person person(ProviderSettings settings, ProviderClient.Answer answer) throws BadJOSEException {
+        Map<String, Object> claims = answer.claims();
         if (!(claims.get(settings.nameClaim()) instanceof String name
-                && ProviderNames.valid(ProviderNames.PREFIX + name))) {
+                && ProviderNames.claimable(ProviderNames.PREFIX + name))) {
             throw new BadJOSEException(
                     "the claim " + settings.nameClaim() + " is missing, or is no user name or email address");
         }
@@ -93,7 +121,12 @@ public final class IdentityProvider {
         if (grants.isEmpty()) {
             LOG.info("no group of {} has a role; the claim {} has {}", name, settings.groupsClaim(), printable(groups));
         }
-        return new Account(ProviderNames.PREFIX + name, RoleGrant.highest(grants));
+        return new Person(
+                settings.issuer().toString(),
+                String.valueOf(claims.get("sub")),
+                ProviderNames.PREFIX + name,
+                RoleGrant.highest(grants),
+                answer.refreshToken());
     }
 
     private interface Call<T> {

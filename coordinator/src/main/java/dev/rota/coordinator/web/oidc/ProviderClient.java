@@ -9,8 +9,11 @@ import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationGrant;
 import com.nimbusds.oauth2.sdk.ErrorObject;
+import com.nimbusds.oauth2.sdk.OAuth2Error;
 import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
 import com.nimbusds.oauth2.sdk.ResponseType;
 import com.nimbusds.oauth2.sdk.Scope;
 import com.nimbusds.oauth2.sdk.TokenRequest;
@@ -24,12 +27,14 @@ import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.token.RefreshToken;
 import com.nimbusds.oauth2.sdk.util.tls.TLSUtils;
 import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.OIDCScopeValue;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
-import com.nimbusds.openid.connect.sdk.claims.IDTokenClaimsSet;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderConfigurationRequest;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
@@ -45,6 +50,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -59,9 +65,14 @@ record ProviderClient(ProviderSettings settings) {
     URI authorization(SignInAttempt attempt) throws IOException, ParseException {
         Scope scope = new Scope("openid");
         settings.scopes().forEach(scope::add);
+        OIDCProviderMetadata provider = metadata();
+        // A provider may refuse a scope that it does not know.
+        if (provider.getScopes() != null && !provider.getScopes().contains(OIDCScopeValue.OFFLINE_ACCESS)) {
+            scope.remove(OIDCScopeValue.OFFLINE_ACCESS);
+        }
         return new AuthenticationRequest.Builder(
                         ResponseType.CODE, scope, new ClientID(settings.clientId()), attempt.callback())
-                .endpointURI(endpoint(metadata().getAuthorizationEndpointURI()))
+                .endpointURI(endpoint(provider.getAuthorizationEndpointURI()))
                 .state(attempt.state())
                 .nonce(attempt.nonce())
                 .codeChallenge(attempt.verifier(), CodeChallengeMethod.S256)
@@ -69,18 +80,70 @@ record ProviderClient(ProviderSettings settings) {
                 .toURI();
     }
 
-    /** Exchanges the code for an ID token, verifies that, and returns the claims about the person. */
-    Map<String, Object> claims(SignInAttempt attempt, String code)
+    /**
+     * The verified claims about a person.
+     *
+     * @param refreshToken empty if the provider has issued none
+     */
+    record Answer(Map<String, Object> claims, String refreshToken) {}
+
+    /** The provider does not accept a code or a refresh token. */
+    static final class GrantRefusedException extends BadJOSEException {
+        private static final long serialVersionUID = 1L;
+
+        GrantRefusedException(String message) {
+            super(message);
+        }
+    }
+
+    /** Exchanges the code for an ID token, and verifies that. */
+    Answer signIn(SignInAttempt attempt, String code)
             throws IOException, ParseException, BadJOSEException, JOSEException {
         OIDCProviderMetadata provider = metadata();
         OIDCTokens tokens = tokens(
                 provider,
                 new AuthorizationCodeGrant(new AuthorizationCode(code), attempt.callback(), attempt.verifier()));
+        if (tokens.getIDToken() == null) {
+            throw new BadJOSEException("the provider sent no ID token");
+        }
+        return new Answer(
+                completed(provider, tokens, verified(provider, tokens, attempt.nonce())), refreshToken(tokens, ""));
+    }
+
+    /** Asks again about a subject. {@code rotated} gets the next refresh token at once, because the old one may be void even if the rest fails. */
+    Answer renew(String subject, String refreshToken, Consumer<String> rotated)
+            throws IOException, ParseException, BadJOSEException, JOSEException {
+        OIDCProviderMetadata provider = metadata();
+        OIDCTokens tokens = tokens(provider, new RefreshTokenGrant(new RefreshToken(refreshToken)));
+        String next = refreshToken(tokens, refreshToken);
+        rotated.accept(next);
+        // The ID token is optional here.
+        Map<String, Object> claims =
+                tokens.getIDToken() == null ? Map.of("sub", subject) : verified(provider, tokens, null);
+        if (!subject.equals(claims.get("sub"))) {
+            throw new GrantRefusedException("the ID token is about another subject");
+        }
+        return new Answer(completed(provider, tokens, claims), next);
+    }
+
+    private static String refreshToken(OIDCTokens tokens, String otherwise) {
+        return tokens.getRefreshToken() == null
+                ? otherwise
+                : tokens.getRefreshToken().getValue();
+    }
+
+    private Map<String, Object> verified(OIDCProviderMetadata provider, OIDCTokens tokens, @Nullable Nonce nonce)
+            throws IOException, ParseException, BadJOSEException, JOSEException {
         var keys = new JWSVerificationKeySelector<>(ALGORITHMS, new ImmutableJWKSet<SecurityContext>(keys(provider)));
-        IDTokenClaimsSet verified = new IDTokenValidator(
-                        provider.getIssuer(), new ClientID(settings.clientId()), keys, null)
-                .validate(tokens.getIDToken(), attempt.nonce());
-        Map<String, Object> claims = new HashMap<>(verified.toJSONObject());
+        return new IDTokenValidator(provider.getIssuer(), new ClientID(settings.clientId()), keys, null)
+                .validate(tokens.getIDToken(), nonce)
+                .toJSONObject();
+    }
+
+    private Map<String, Object> completed(
+            OIDCProviderMetadata provider, OIDCTokens tokens, Map<String, Object> verified)
+            throws IOException, ParseException, BadJOSEException {
+        Map<String, Object> claims = new HashMap<>(verified);
         // Some providers keep the ID token minimal.
         boolean complete = claims.containsKey(settings.nameClaim()) && claims.containsKey(settings.groupsClaim());
         if (!complete && provider.getUserInfoEndpointURI() != null) {
@@ -88,7 +151,7 @@ record ProviderClient(ProviderSettings settings) {
                             new UserInfoRequest(endpoint(provider.getUserInfoEndpointURI()), tokens.getAccessToken())
                                     .toHTTPRequest())
                     .getBodyAsJSONObject();
-            if (!verified.getSubject().getValue().equals(info.get("sub"))) {
+            if (!Objects.equals(verified.get("sub"), info.get("sub"))) {
                 throw new BadJOSEException("the user information is about another subject");
             }
             info.forEach(claims::putIfAbsent);
@@ -96,22 +159,22 @@ record ProviderClient(ProviderSettings settings) {
         return claims;
     }
 
-    private OIDCTokens tokens(OIDCProviderMetadata provider, AuthorizationCodeGrant grant)
+    private OIDCTokens tokens(OIDCProviderMetadata provider, AuthorizationGrant grant)
             throws IOException, ParseException, BadJOSEException {
         TokenResponse response = OIDCTokenResponseParser.parse(send(tokenRequest(provider, grant)));
         if (!response.indicatesSuccess()) {
             ErrorObject error = response.toErrorResponse().getErrorObject();
-            throw new BadJOSEException("the provider refused the code: "
-                    + Objects.requireNonNullElse(error.getCode(), "status " + error.getHTTPStatusCode()));
+            String message =
+                    "the provider refused the " + (grant instanceof RefreshTokenGrant ? "refresh token: " : "code: ")
+                            + Objects.requireNonNullElse(error.getCode(), "status " + error.getHTTPStatusCode());
+            throw OAuth2Error.INVALID_GRANT.equals(error)
+                    ? new GrantRefusedException(message)
+                    : new BadJOSEException(message);
         }
-        OIDCTokens tokens = ((OIDCTokenResponse) response).getOIDCTokens();
-        if (tokens.getIDToken() == null) {
-            throw new BadJOSEException("the provider sent no ID token");
-        }
-        return tokens;
+        return ((OIDCTokenResponse) response).getOIDCTokens();
     }
 
-    private HTTPRequest tokenRequest(OIDCProviderMetadata provider, AuthorizationCodeGrant grant) throws IOException {
+    private HTTPRequest tokenRequest(OIDCProviderMetadata provider, AuthorizationGrant grant) throws IOException {
         URI endpoint = endpoint(provider.getTokenEndpointURI());
         ClientID client = new ClientID(settings.clientId());
         if (settings.clientSecret().isEmpty()) {
