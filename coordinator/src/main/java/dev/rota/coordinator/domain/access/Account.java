@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A person who has signed in through the identity provider, and the provider's latest answer about them.
+ * A user who has signed in through the identity provider, and the provider's latest answer about them.
  *
  * @param name the operator's name, which stays with this issuer and subject for good
  * @param since the first sign-in

@@ -1,14 +1,12 @@
 package dev.rota.coordinator.domain.access;
 
-import java.util.regex.Pattern;
-
 /** The names of people who sign in through the identity provider. No certificate can have such a name. */
 public final class ProviderNames {
     public static final String PREFIX = "oidc:";
     private static final int MAX_LENGTH = 100;
 
     /** Tells a later person from an earlier one of the same name, as in {@code oidc:ada~2}. */
-    private static final Pattern NUMBER = Pattern.compile("~[1-9]\\d{0,8}$");
+    private static final String NUMBER = "~[1-9]\\d{0,8}$";
 
     private ProviderNames() {}
 
@@ -17,10 +15,10 @@ public final class ProviderNames {
     }
 
     static String withoutNumber(String name) {
-        return NUMBER.matcher(name).replaceFirst("");
+        return name.replaceFirst(NUMBER, "");
     }
 
-    /** Whether this is an operator's name for a person from the provider. */
+    /** Whether this is an operator's name for a user from the provider. */
     public static boolean valid(String name) {
         return claimable(withoutNumber(name));
     }

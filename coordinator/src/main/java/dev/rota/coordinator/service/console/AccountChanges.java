@@ -14,14 +14,14 @@ public final class AccountChanges {
 
     private AccountChanges() {}
 
-    /** The name under which Rota knows, or will know, a person. */
+    /** The name under which Rota knows, or will know, a user. */
     static String name(Access access, Person person) {
         return access.account(person.issuer(), person.subject())
                 .map(Account::name)
                 .orElseGet(() -> access.freeName(person.name()));
     }
 
-    /** Stores an answer. A person who has lost any right is revoked, so that nothing which they began with it continues. */
+    /** Stores an answer. A user who has lost any right is revoked, so that nothing which they began with it continues. */
     public static Registry confirmed(Registry before, Person person, Instant now) {
         String name = name(before.access(), person);
         Principal operator = Principal.operator(name);
@@ -44,7 +44,7 @@ public final class AccountChanges {
                 : before.with(access).with(before.console().without(operator));
     }
 
-    /** Ends a person's rights until they sign in again. This is no revocation, because a provider refuses an expired token just as it refuses a disabled person. */
+    /** Ends a user's rights until they sign in again. This is no revocation, because a provider refuses an expired token just as it refuses a disabled person. */
     public static Registry ended(Registry before, Account account) {
         return before.with(before.access().with(account.ended()))
                 .with(before.console().without(Principal.operator(account.name())));

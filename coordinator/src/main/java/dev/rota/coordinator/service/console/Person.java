@@ -4,7 +4,7 @@ import dev.rota.coordinator.security.RoleGrant;
 import java.util.Optional;
 
 /**
- * What the identity provider says about a person whom it has authenticated.
+ * What the identity provider says about a user whom it has authenticated.
  *
  * @param name with the prefix; it may change, unlike the issuer and the subject
  * @param grant empty if none of their groups has a role

@@ -134,7 +134,7 @@ public final class SessionService {
         });
     }
 
-    /** The name under which a person acts. */
+    /** The name under which a user acts. */
     public String name(Person person) {
         return AccountChanges.name(state.get().registry().access(), person);
     }

@@ -80,7 +80,7 @@ public final class IdentityProvider {
         });
     }
 
-    /** Asks the provider about a person again. Empty if it no longer vouches for them; a refusal if it has not said. */
+    /** Asks the provider about a user again. Empty if it no longer vouches for them; a refusal if it has not said. */
     Optional<Person> renew(Account account, Consumer<String> rotated) throws Refusal {
         if (settings.filter(current -> current.issuer().toString().equals(account.issuer()))
                 .isEmpty()) {

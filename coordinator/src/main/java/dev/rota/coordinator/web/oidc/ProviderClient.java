@@ -81,7 +81,7 @@ record ProviderClient(ProviderSettings settings) {
     }
 
     /**
-     * The verified claims about a person.
+     * The verified claims about a user.
      *
      * @param refreshToken empty if the provider has issued none
      */
