@@ -45,8 +45,8 @@ final class ArchiveOperations {
     /** The entry of a Compose backup that lists its mounts. */
     static final String MOUNT_LIST = "mounts.txt";
 
-    /** Less is archived in about a second, and the backup stays one file. */
-    private static final long MIN_PRECOPY_BYTES = 100 << 20;
+    /** Less is archived without a worker, and the backup stays one file. */
+    private static final long MIN_PRECOPY_BYTES = 2 << 20;
 
     /** Far more than the resolution of file times and the duration of a write. It also leaves out files that are in constant use. */
     private static final Duration SETTLING = Duration.ofSeconds(30);
