@@ -15,7 +15,8 @@
   @template.part.fact(name = "Rollback by " + rollout.getRollback().getBy(), value = rollout.getRollback().getWhy())
 @endif
 @for(var kept : rollout.getReplacedList())
-  @template.part.fact(name = "Replaced data on " + kept.getNode(), value = kept.getPath() + " (" + Text.size(kept.getSizeBytes()) + ", kept until " + time(kept.getKeepUntil()) + ")")
+  @template.part.fact(name = "Replaced data on " + kept.getNode() + (kept.getComplete() ? ", the complete copy" : ""), value = kept.getPath() + " (" + Text.size(kept.getSizeBytes()) + ", kept until " + (kept.getUntilDiscarded() ? "it is discarded" : time(kept.getKeepUntil())) + ")")
+  @template.part.fact(name = "Beyond the restored data", value = kept.getBeyond())
 @endfor
 @for(var note : rollout.getRestoreNotesList())
   @template.part.fact(name = "Restore", value = note)

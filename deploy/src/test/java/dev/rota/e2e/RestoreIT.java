@@ -73,7 +73,7 @@ class RestoreIT {
             scene.rota().rota("rollouts", "abort", "shop").orThrow("rota rollouts abort");
 
             Outcome dry = scene.rota().rota("plan", "shop", "--rollback-of", "shop-1", "--dry-run");
-            assertThat(dry.output()).contains("full-stop").containsIgnoringWhitespaces("kept for 14 days");
+            assertThat(dry.output()).contains("full-stop").containsIgnoringWhitespaces("kept for at least 14 days");
             scene.apply(made(scene, "plan", "shop", "--rollback-of", "shop-1", "--accept-loss"), Scene.DONE);
             scene.assertRunsBut("1.0", "expected members");
             assertThat(digest(scene)).isEqualTo(before);

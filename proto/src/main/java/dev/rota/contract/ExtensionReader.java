@@ -27,6 +27,7 @@ final class ExtensionReader {
                 root.get("test_account").map(node -> testAccount(node.map(), smoke)),
                 root.get("error_log").map(node -> errorLog(node.map())),
                 root.get("hot_fixes").map(node -> new QueryReader(templates).each(node, "name", "digest", "place")),
+                root.get("merge").map(this::command),
                 root.get("needless").map(node -> PathReader.items(node, MAX_NEEDLESS)).orElse(List.of()).stream()
                         .map(item -> needless(item.map()))
                         .toList(),

@@ -115,6 +115,7 @@ final class RecipeReader {
                 "test_account",
                 "error_log",
                 "hot_fixes",
+                "merge",
                 "needless");
         required("format").integer(FORMAT, FORMAT);
         boolean clustered = flag("clustered", true);

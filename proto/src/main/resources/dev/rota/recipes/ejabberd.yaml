@@ -186,6 +186,7 @@ error_log:
 hot_fixes:
   run: [sh, "${script.modules}", fixes, "${reloads}/none", "", ""]
   each: '^(?<name>\S+) (?<digest>\w*) (?<place>file|memory)$'
+merge: {run: [sh, "${script.merge}", merge, "${script.merge-erl}"]}
 census: {run: [sh, "${script.node}", census, "${script.census-erl}"]}
 configuration:
   # The agent must reach the files itself, and as ejabberd's user.
@@ -417,6 +418,10 @@ phases:
       - when: {layout: compose}
         compose: {do: clean}
       - remove: {paths: ["${state.dir}/staged"]}
+      - title: compare the replaced data with the restored backup
+        when: {hop.restore: .+}
+        run: [sh, "${script.merge}", describe, "${script.merge-erl}"]
+        env: {ROTA_REPLACED_DIR: "${replaced.dir}"}
 rollback:
   leave:
     on: peer
@@ -433,6 +438,8 @@ rollback:
       - title: restore the databases
         run: [sh, "${script.backup}", restore, "${backup.dir}/content"]
         env: {ROTA_REPLACED_DIR: "${replaced.dir}"}
+      - title: link the backup to the replaced data
+        run: [sh, "${script.merge}", remember, "${script.merge-erl}", "${backup.dir}/content"]
       - remove: {paths: ["${backup.dir}/content"]}
 sql:
   within: 2h
@@ -599,6 +606,8 @@ scripts:
   source: {file: ejabberd/source.sh}
   backup: {file: ejabberd/backup.sh}
   backup-erl: {file: ejabberd/backup.erl}
+  merge: {file: ejabberd/merge.sh}
+  merge-erl: {file: ejabberd/merge.erl}
   database: {file: ejabberd/database.sh}
   database-lib: {file: lib/database.sh}
   database-erl: {file: ejabberd/database.erl}

@@ -320,6 +320,8 @@ public final class BackupStore {
         if (!order.getValuesOrDefault(Values.HOP_RESTORE, "").isEmpty()) {
             made = made.toBuilder()
                     .setKeepUntil(StepResults.timestamp(now.plus(ReplacedFacts.RETENTION)))
+                    .setExpires(order.getReplacedExpires())
+                    .setComplete(order.getReplacedComplete())
                     .build();
         }
         Path record = recordOf(places.backup(JobId.hop(made.getHop()), made.getNode()));
@@ -348,26 +350,59 @@ public final class BackupStore {
         int kept = 0;
         for (Backup b : recorded(new ArrayList<>())) {
             kept++;
-            if (kept > keep
-                    && !neededRollouts.contains(b.getRollout())
-                    && b.getKeepUntil().getSeconds() <= now.getEpochSecond()) {
-                remove(b);
+            boolean expired = b.getExpires() && b.getKeepUntil().getSeconds() <= now.getEpochSecond();
+            if (kept > keep && !neededRollouts.contains(b.getRollout()) && (!b.hasKeepUntil() || expired)) {
+                try {
+                    remove(b);
+                    LOG.info("backup {} of {} was removed: {} newer ones are kept", b.getHop(), b.getNode(), keep);
+                } catch (IOException e) {
+                    LOG.warn("backup {} of {} cannot be removed: {}", b.getHop(), b.getNode(), e.toString());
+                }
             }
         }
     }
 
-    private void remove(Backup b) {
+    /** The directory with data that a hop has replaced. */
+    public Optional<Path> replacedDirectory(String hop, String node) throws IOException {
+        return replaced.find(hop, node);
+    }
+
+    /** The backup that a hop has made before it restored another. */
+    public Optional<Backup> replacedArchive(String hop, String node) {
+        return recorded(hop, node).filter(Backup::hasKeepUntil);
+    }
+
+    /** Deletes the data that a hop has replaced, and no ordinary backup. Returns the paths that had some. */
+    public synchronized List<Path> discardReplaced(String hop, String node) throws IOException {
+        List<Path> deleted = new ArrayList<>(replaced.discard(hop, node));
+        Optional<Backup> archive = replacedArchive(hop, node);
+        if (archive.isPresent()) {
+            remove(archive.get());
+            deleted.add(places.backup(hop, node));
+        }
+        return deleted;
+    }
+
+    /** When the backup was made that a step restores; empty if it restores none, or the backup has no record. */
+    Optional<Instant> timeOfRestored(RunStep order, Phase phase) {
+        return phase == Phase.RESTORE
+                ? recorded(order.getBackupHop(), order.getId().getNode()).map(BackupStore::madeAt)
+                : Optional.empty();
+    }
+
+    private Optional<Backup> recorded(String hop, String node) {
+        return recorded(new ArrayList<>()).stream()
+                .filter(b -> b.getHop().equals(hop) && b.getNode().equals(node))
+                .findFirst();
+    }
+
+    private void remove(Backup b) throws IOException {
         Path directory = places.backup(b.getHop(), b.getNode());
-        try {
-            FileTrees.delete(directory);
-            Files.deleteIfExists(recordOf(directory));
-            Path hop = directory.resolveSibling("").normalize();
-            if (isEmpty(hop)) {
-                Files.deleteIfExists(hop);
-            }
-            LOG.info("backup {} of {} was removed: {} newer ones are kept", b.getHop(), b.getNode(), keep);
-        } catch (IOException e) {
-            LOG.warn("backup {} of {} cannot be removed: {}", b.getHop(), b.getNode(), e.toString());
+        FileTrees.delete(directory);
+        Files.deleteIfExists(recordOf(directory));
+        Path hop = directory.resolveSibling("").normalize();
+        if (isEmpty(hop)) {
+            Files.deleteIfExists(hop);
         }
     }
 
@@ -406,7 +441,11 @@ public final class BackupStore {
         try {
             Backup b = Backup.parseFrom(Files.readAllBytes(file));
             if (recordOf(places.backup(JobId.hop(b.getHop()), b.getNode())).equals(file)) {
-                all.add(b);
+                // Release 1.3.0 did not record an agreement, so the data that it replaced does not expire.
+                all.add(
+                        b.hasKeepUntil()
+                                ? b.toBuilder().setExpires(b.getExpires()).build()
+                                : b);
             } else {
                 problems.add(file + " is the record of another backup");
             }

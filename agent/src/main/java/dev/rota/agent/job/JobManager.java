@@ -473,11 +473,11 @@ public final class JobManager implements AutoCloseable {
                 errors.changed(order.getId().getRolloutId(), contexts.observation());
             }
         }
+        Map<String, String> replaced =
+                backups.replaced().end(order, context, backups.timeOfRestored(order, id.phase()));
         end = new JobState.Finished(
                 end.verdict(),
-                end.ledger()
-                        .withWork(0, backups.replaced().end(order, context))
-                        .withWork(0, ComposeCall.clientFacts(id.phase(), context)));
+                end.ledger().withWork(0, replaced).withWork(0, ComposeCall.clientFacts(id.phase(), context)));
         if (end.verdict().outcome() != Outcome.DONE) {
             return end;
         }

@@ -4,11 +4,12 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.ReplacedDataLock;
+import dev.rota.contract.Text;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupList;
@@ -23,6 +24,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -30,13 +32,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists and expires the data that restores have replaced. A rollback has one directory per hop and node. A link in it that leads to a
+ * Lists, expires and discards the data that restores have replaced. A rollback has one directory per hop and node. A link in it that leads to a
  * directory of the same name stands for data that stayed on another file system. A record beside it has the expiry and the measured sizes.
  */
 final class ReplacedDataStore {
     private static final Logger LOG = LoggerFactory.getLogger(ReplacedDataStore.class);
     private static final String RECORD = ".replaced-";
     private static final String NOTES = "notes.txt";
+    private static final String BEYOND = "beyond.txt";
+    private static final String MERGEABLE = "mergeable";
+    private static final int MAX_BEYOND = 500;
     private static final int MAX_NOTES_BYTES = 16_384;
 
     private final DataLayout places;
@@ -52,32 +57,46 @@ final class ReplacedDataStore {
         }
         Path directory = context.replaced().get();
         DurableFiles.directories(directory.resolveSibling(""), DataLayout.BACKUPS_OF_A_HOP);
-        write(origin(order, context.clock().instant()), List.of());
-        DurableFiles.directories(directory);
-        Optional<RunAs.Ids> owner = context.user().ids();
-        if (owner.isPresent()) {
-            FileTrees.chown(directory, owner.get().uid(), owner.get().gid());
+        Backup.Builder origin = origin(order, context.clock().instant());
+        if (!locations(directory).isEmpty()) {
+            Backup earlier = record(origin.getHop(), origin.getNode()).orElse(Backup.getDefaultInstance());
+            origin.setExpires(origin.getExpires() && earlier.getExpires())
+                    .setComplete(origin.getComplete() || earlier.getComplete());
         }
-        ReplacedDataLock.unlock(directory, context.user());
+        write(origin.build(), List.of());
+        DurableFiles.directories(directory);
+        ReplacedDataLock.open(directory, context.user());
     }
 
-    /** The facts about what the step's directory holds now, whatever the step's outcome. */
-    Map<String, String> end(RunStep order, StepContext context) throws InterruptedException {
+    /**
+     * The facts about what the step's directory holds now, whatever the step's outcome.
+     *
+     * @param backedUp when the backup was made that the step has restored; empty if it has restored none
+     */
+    Map<String, String> end(RunStep order, StepContext context, Optional<Instant> backedUp)
+            throws InterruptedException {
         if (context.replaced().isEmpty()) {
             return Map.of();
         }
-        Backup origin = origin(order, context.clock().instant());
+        Backup origin = record(ContextFactory.hop(order), order.getId().getNode())
+                .orElseGet(() -> origin(order, context.clock().instant()).build());
+        // A recipe that can merge knows better than the times of its files.
+        Optional<Instant> since =
+                backedUp.filter(any -> context.recipe().extensions().merge().isEmpty());
         List<Backup> kept = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         try {
-            notes.addAll(notes(directory(origin)));
-            kept.addAll(measured(origin, List.of()));
+            notes.addAll(lines(directory(origin).resolve(NOTES)));
+            for (Path location : locations(directory(origin))) {
+                kept.add(measured(origin, location, since));
+            }
             write(origin, kept);
             notes.addAll(users(kept));
+            return facts(described(origin, kept), notes);
         } catch (IOException e) {
             notes.add("cannot record what is kept in " + directory(origin) + ": " + e.getMessage());
+            return facts(kept, notes);
         }
-        return facts(kept, notes);
     }
 
     static Map<String, String> facts(List<Backup> kept, List<String> notes) {
@@ -85,7 +104,12 @@ final class ReplacedDataStore {
                 .map(b -> new ReplacedFacts.Location(
                         b.getPath(),
                         b.getSizeBytes(),
-                        Instant.ofEpochSecond(b.getKeepUntil().getSeconds())))
+                        Instant.ofEpochSecond(b.getKeepUntil().getSeconds()),
+                        b.getHop(),
+                        !b.getExpires(),
+                        b.getComplete(),
+                        b.getBeyond(),
+                        b.getMergeable()))
                 .toList();
         return new ReplacedFacts(locations, notes).toMap();
     }
@@ -94,15 +118,22 @@ final class ReplacedDataStore {
     List<Backup> list(List<String> problems) {
         List<Backup> all = new ArrayList<>();
         for (BackupList record : records(problems)) {
+            Backup origin = record.getBackups(0);
             try {
-                all.addAll(measured(record.getBackups(0), record.getReplacedList()));
+                all.addAll(described(origin, existing(origin, record.getReplacedList())));
             } catch (IOException e) {
-                problems.add(directory(record.getBackups(0)) + " cannot be read: " + e);
+                problems.add(directory(origin) + " cannot be read: " + e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }
         return all;
+    }
+
+    /** The hop's directory, if it has data. */
+    Optional<Path> find(String hop, String node) throws IOException {
+        Path directory = places.replaced(hop, node);
+        return locations(directory).isEmpty() ? Optional.empty() : Optional.of(directory);
     }
 
     /** Deletes what has expired and is no longer written to. Data without a readable record stays. */
@@ -111,7 +142,7 @@ final class ReplacedDataStore {
             Backup origin = record.getBackups(0);
             if (origin.getKeepUntil().getSeconds() < now.getEpochSecond()) {
                 try {
-                    ReplacedDataLock.access(directory(origin), () -> remove(origin, now));
+                    ReplacedDataLock.access(directory(origin), () -> expire(origin, now));
                 } catch (IOException e) {
                     LOG.warn("{} cannot be removed: {}", directory(origin), e.toString());
                 }
@@ -119,23 +150,38 @@ final class ReplacedDataStore {
         }
     }
 
-    private void remove(Backup origin, Instant now) throws IOException {
-        Path directory = directory(origin);
-        for (Path location : locations(directory)) {
+    private void expire(Backup origin, Instant now) throws IOException {
+        for (Path location : locations(directory(origin))) {
+            if (!origin.getExpires()) {
+                return;
+            }
             if (writtenRecently(location, now)) {
                 LOG.warn("{} has expired, but stays because a program has written to it since the restore", location);
                 return;
             }
         }
+        remove(origin.getHop(), origin.getNode());
+        LOG.info("the data that {} replaced has expired, and was removed", origin.getRollout());
+    }
+
+    /** Deletes the hop's data now. Returns the directories that had some. */
+    List<Path> discard(String hop, String node) throws IOException {
+        Path directory = places.replaced(hop, node);
+        List<Path> locations = locations(directory);
+        ReplacedDataLock.access(directory, () -> remove(hop, node));
+        return locations;
+    }
+
+    private void remove(String hop, String node) throws IOException {
+        Path directory = places.replaced(hop, node);
         for (Path location : locations(directory)) {
             FileTrees.delete(location);
         }
         FileTrees.delete(directory);
-        Files.delete(recordOf(origin));
+        Files.deleteIfExists(recordOf(hop, node));
         if (entries(directory.resolveSibling("")).isEmpty()) {
-            Files.delete(directory.resolveSibling(""));
+            Files.deleteIfExists(directory.resolveSibling(""));
         }
-        LOG.info("the data that {} replaced has expired, and was removed", origin.getRollout());
     }
 
     /** A program can set any modification time, so the change time counts too, and a modification in the future does not. */
@@ -182,16 +228,56 @@ final class ReplacedDataStore {
         return paths;
     }
 
-    private List<Backup> measured(Backup origin, List<Backup> known) throws IOException, InterruptedException {
+    private List<Backup> existing(Backup origin, List<Backup> known) throws IOException, InterruptedException {
         List<Backup> all = new ArrayList<>();
         for (Path location : locations(directory(origin))) {
             Optional<Backup> earlier = known.stream()
                     .filter(b -> b.getPath().equals(location.toString()))
                     .findFirst();
-            all.add(origin.toBuilder()
-                    .setPath(location.toString())
-                    .setSizeBytes(earlier.isPresent() ? earlier.get().getSizeBytes() : FileTrees.size(location))
-                    .build());
+            all.add(earlier.isPresent() ? earlier.get() : measured(origin, location, Optional.empty()));
+        }
+        return all;
+    }
+
+    /** Counts the newer files in the same pass as the size, because the service may be down meanwhile. */
+    private static Backup measured(Backup origin, Path location, Optional<Instant> since)
+            throws IOException, InterruptedException {
+        LongSummaryStatistics all = new LongSummaryStatistics();
+        LongSummaryStatistics newer = new LongSummaryStatistics();
+        FileTrees.visit(location, (file, attributes) -> {
+            if (attributes.isRegularFile()) {
+                all.accept(attributes.size());
+                if (attributes.lastModifiedTime().toInstant().isAfter(since.orElse(Instant.MAX))) {
+                    newer.accept(attributes.size());
+                }
+            }
+            return !Thread.currentThread().isInterrupted();
+        });
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        String beyond = newer.getCount() + " of " + all.getCount() + " files modified after the backup ("
+                + Text.size(newer.getSum()) + ")";
+        return origin.toBuilder()
+                .setPath(location.toString())
+                .setSizeBytes(all.getSum())
+                .setBeyond(since.isPresent() ? beyond : "")
+                .build();
+    }
+
+    /** Adds what the recipe says about the data now. Release 1.3.0 did not record an agreement, so its data does not expire. */
+    private List<Backup> described(Backup origin, List<Backup> locations) throws IOException {
+        Path directory = directory(origin);
+        List<Backup> all = new ArrayList<>();
+        for (Backup location : locations) {
+            Backup.Builder b = location.toBuilder().setExpires(origin.getExpires());
+            if (location.getPath().equals(directory.toString())) {
+                lines(directory.resolve(BEYOND)).stream()
+                        .findFirst()
+                        .ifPresent(line -> b.setBeyond(ProductObserver.cut(line, MAX_BEYOND)));
+                b.setMergeable(FileTrees.exists(directory.resolve(MERGEABLE)));
+            }
+            all.add(b.build());
         }
         return all;
     }
@@ -202,6 +288,7 @@ final class ReplacedDataStore {
         boolean hasData = false;
         for (Path entry : entries(directory)) {
             hasData |= !entry.endsWith(NOTES)
+                    && !entry.endsWith(BEYOND)
                     && ReplacedDataLock.linkedStore(entry).isEmpty();
         }
         if (hasData) {
@@ -210,11 +297,11 @@ final class ReplacedDataStore {
         return all.stream().distinct().toList();
     }
 
-    private static List<String> notes(Path directory) throws IOException {
-        if (!Files.isRegularFile(directory.resolve(NOTES), NOFOLLOW_LINKS)) {
+    private static List<String> lines(Path file) throws IOException {
+        if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
             return List.of();
         }
-        try (InputStream in = Files.newInputStream(directory.resolve(NOTES), NOFOLLOW_LINKS)) {
+        try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
             return new String(in.readNBytes(MAX_NOTES_BYTES), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank())
@@ -237,6 +324,10 @@ final class ReplacedDataStore {
         return all;
     }
 
+    private Optional<Backup> record(String hop, String node) {
+        return read(recordOf(hop, node), new ArrayList<>()).map(record -> record.getBackups(0));
+    }
+
     private Optional<BackupList> read(Path file, List<String> problems) {
         try {
             BackupList record = BackupList.parseFrom(Files.readAllBytes(file));
@@ -255,14 +346,15 @@ final class ReplacedDataStore {
         DurableFiles.write(recordOf(origin), record.build().toByteArray());
     }
 
-    private static Backup origin(RunStep order, Instant now) {
+    private static Backup.Builder origin(RunStep order, Instant now) {
         return Backup.newBuilder()
                 .setRollout(order.getId().getRolloutId())
                 .setHop(ContextFactory.hop(order))
                 .setNode(order.getId().getNode())
                 .setAt(StepResults.timestamp(now))
                 .setKeepUntil(StepResults.timestamp(now.plus(ReplacedFacts.RETENTION)))
-                .build();
+                .setExpires(order.getReplacedExpires())
+                .setComplete(order.getReplacedComplete());
     }
 
     private Path directory(Backup origin) {
@@ -270,7 +362,11 @@ final class ReplacedDataStore {
     }
 
     private Path recordOf(Backup origin) {
-        return directory(origin).resolveSibling(RECORD + origin.getNode());
+        return recordOf(JobId.hop(origin.getHop()), origin.getNode());
+    }
+
+    private Path recordOf(String hop, String node) {
+        return places.replaced(hop, node).resolveSibling(RECORD + node);
     }
 
     private static List<Path> entries(Path directory) throws IOException {

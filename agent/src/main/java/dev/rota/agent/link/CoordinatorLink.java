@@ -8,6 +8,7 @@ import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobListener;
 import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.rehearsal.RehearsalManager;
+import dev.rota.agent.job.replaced.ReplacedDataRequests;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.internal.KnownCoordinators;
 import dev.rota.wire.agent.v1.AgentMessage;
@@ -73,6 +74,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     private @Nullable JobManager jobs;
     private @Nullable RehearsalManager rehearsals;
     private @Nullable TestAccountRequests testAccounts;
+    private @Nullable ReplacedDataRequests replacedData;
     private @Nullable ObservationQueue observations;
     private Executor lists = Runnable::run;
     private @Nullable LinkSession session;
@@ -127,6 +129,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
         onThread(() -> {
             rehearsals = manager.apply(this::sendIfWelcomed);
             testAccounts = accounts;
+            replacedData = new ReplacedDataRequests(contexts, steps.backups());
             clock = time;
             jobs = steps;
             observations = new ObservationQueue(
@@ -336,6 +339,14 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                 if (terms.admit(message.getChangeTestAccount().getTerm())) {
                     list(() -> AgentMessage.newBuilder()
                             .setTestAccount(accounts.answer(message.getChangeTestAccount()))
+                            .build());
+                }
+            }
+            case USE_REPLACED_DATA -> {
+                ReplacedDataRequests requests = Objects.requireNonNull(replacedData);
+                if (terms.admit(message.getUseReplacedData().getTerm())) {
+                    list(() -> AgentMessage.newBuilder()
+                            .setReplacedData(requests.answer(message.getUseReplacedData()))
                             .build());
                 }
             }

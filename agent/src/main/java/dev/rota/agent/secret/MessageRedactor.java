@@ -63,6 +63,12 @@ public final class MessageRedactor {
                                 .setAccount(secrets.name(b.getTestAccount().getAccount()))
                                 .setError(secrets.text(b.getTestAccount().getError())))
                         .build();
+            case REPLACED_DATA ->
+                b.setReplacedData(b.getReplacedData().toBuilder()
+                                .clearLines()
+                                .addAllLines(texts(message.getReplacedData().getLinesList()))
+                                .setError(secrets.text(b.getReplacedData().getError())))
+                        .build();
             case HEARTBEAT ->
                 message.toBuilder().setHeartbeat(redact(message.getHeartbeat())).build();
             case HELLO, BODY_NOT_SET -> message;
@@ -229,6 +235,7 @@ public final class MessageRedactor {
                 .setVersion(secrets.name(backup.getVersion()))
                 .setPath(secrets.name(backup.getPath()))
                 .setProblem(secrets.text(backup.getProblem()))
+                .setBeyond(secrets.text(backup.getBeyond()))
                 .build();
     }
 

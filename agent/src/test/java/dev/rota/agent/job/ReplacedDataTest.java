@@ -7,12 +7,16 @@ import static org.awaitility.Awaitility.await;
 import dev.rota.agent.TestRecipes;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.job.replaced.ReplacedDataRequests;
 import dev.rota.contract.Phase;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Backup;
+import dev.rota.wire.agent.v1.BackupList;
+import dev.rota.wire.agent.v1.ReplacedDataResult;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
+import dev.rota.wire.agent.v1.UseReplacedData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +36,7 @@ class ReplacedDataTest {
               stop: {do: [{run: ["true"]}]}
             rollback:
               restore: {do: [{run: [sh, -e, restore.sh, "${replaced.dir}"], dir: "${root}"}]}
+            merge: {run: [sh, -e, merge.sh], dir: "${root}"}
             """;
 
     private static final String KEEPS_ELSEWHERE = """
@@ -84,6 +89,98 @@ class ReplacedDataTest {
         cleanUpAfter(15);
         assertThat(aside).doesNotExist();
         assertThat(dir.resolve("data/backups")).isEmptyDirectory();
+    }
+
+    @Test
+    void dataThatNobodyAgreedToLoseStaysUntilItIsDiscarded() throws IOException, InterruptedException {
+        Path archive =
+                backUpAndAge(step("backup").putValues("hop.restore", "yes").setReplacedExpires(false));
+        StepResult result = run(restore(KEEPS_ELSEWHERE).setReplacedExpires(false));
+        assertThat(ReplacedFacts.of(result.getFactsMap()).locations())
+                .singleElement()
+                .matches(ReplacedFacts.Location::untilDiscarded);
+        // An agreement to a later attempt does not cover what the first has replaced.
+        run(restore("true"));
+
+        cleanUpAfter(400);
+        assertThat(dir.resolve(".rota-replaced-r1-n1/orders")).hasContent("paid");
+        assertThat(archive).exists();
+
+        assertThat(use("r1", false).getLinesList()).hasSize(2);
+        assertThat(dir.resolve(".rota-replaced-r1-n1")).doesNotExist();
+        assertThat(dir.resolve("data/backups/r1")).doesNotExist();
+        assertThat(use("r1", false).getUnknown()).isTrue();
+    }
+
+    @Test
+    void whatRelease130HasLeftDoesNotExpire() throws IOException {
+        Path archive = backUpAndAge(step("backup").putValues("hop.restore", "yes"));
+        run(restore(KEEPS_ELSEWHERE));
+        Path made = dir.resolve("data/backups/r1/.made-n1");
+        Files.write(
+                made,
+                Backup.parseFrom(Files.readAllBytes(made)).toBuilder()
+                        .clearExpires()
+                        .build()
+                        .toByteArray());
+        Path record = made.resolveSibling(".replaced-n1");
+        BackupList.Builder old = BackupList.parseFrom(Files.readAllBytes(record)).toBuilder();
+        old.getBackupsBuilder(0).clearExpires();
+        old.getReplacedBuilder(0).clearExpires();
+        Files.write(record, old.build().toByteArray());
+
+        cleanUpAfter(400);
+
+        assertThat(archive).exists();
+        assertThat(listed()).singleElement().matches(data -> data.hasExpires() && !data.getExpires());
+        assertThat(jobs.backups().list(1).getBackupsList())
+                .filteredOn(Backup::hasKeepUntil)
+                .singleElement()
+                .matches(data -> data.hasExpires() && !data.getExpires());
+    }
+
+    @Test
+    void neitherAnOrdinaryBackupNorAnotherPathIsDiscarded() throws IOException, InterruptedException {
+        Path archive = Path.of(run(step("backup")).getFactsOrThrow("backup.path"));
+        assertThat(use("r1", false).getUnknown()).isTrue();
+        assertThat(use("../backups/r1", false).getError()).isNotEmpty();
+
+        run(restore(KEEPS_ELSEWHERE));
+        assertThat(use("r1", false).getLinesList()).hasSize(1);
+
+        assertThat(archive).exists();
+    }
+
+    @Test
+    void theFilesThatAreNewerThanTheBackupAreCounted() throws IOException {
+        scene.close();
+        scene = new Scene(
+                dir, TestRecipes.withPhases(PHASES.replaceAll("merge:.*", "")), Map.of("root", dir.toString()));
+        jobs = scene.jobs();
+        run(step("backup"));
+
+        run(restore("touch -d '1 hour ago' orders; echo new >later; touch -d '1 minute' later; mv orders later \"$1\"")
+                .setBackupHop("r1")
+                .setReplacedComplete(true));
+
+        assertThat(listed())
+                .extracting(Backup::getComplete, Backup::getBeyond)
+                .containsExactly(tuple(true, "1 of 2 files modified after the backup (4 B)"));
+    }
+
+    @Test
+    void theRecipeDescribesAndMergesItsCopy() throws IOException, InterruptedException {
+        run(restore("mv orders \"$1/mergeable\"; echo '1 order' >\"$1/beyond.txt\""));
+        assertThat(listed())
+                .extracting(Backup::getBeyond, Backup::getMergeable)
+                .containsExactly(tuple("1 order", true));
+        Files.writeString(dir.resolve("merge.sh"), "echo 'error: the shop is closed' >&2; false");
+        assertThat(use("r1", true).getError()).isEqualTo("the shop is closed");
+
+        Files.writeString(dir.resolve("merge.sh"), "mv \"$ROTA_REPLACED_DIR/mergeable\" orders; echo returned");
+
+        assertThat(use("r1", true).getLinesList()).containsExactly("returned");
+        assertThat(dir.resolve("orders")).hasContent("paid");
     }
 
     @Test
@@ -142,12 +239,7 @@ class ReplacedDataTest {
 
     @Test
     void theBackupBeforeARestoreOutlastsNewerOnesUntilItExpires() throws IOException {
-        StepResult result = run(step("backup").putValues("hop.restore", "yes"));
-        Path archive = Path.of(
-                ReplacedFacts.of(result.getFactsMap()).locations().get(0).path());
-        for (int i = 0; i < BackupStore.DEFAULT_KEEP; i++) {
-            run(step("backup").putValues("hop.id", "r1." + i));
-        }
+        Path archive = backUpAndAge(step("backup").putValues("hop.restore", "yes"));
 
         cleanUpAfter(13);
         assertThat(archive).exists();
@@ -175,13 +267,27 @@ class ReplacedDataTest {
                 .isEqualTo("BACKUP_MISSING");
     }
 
+    /** Makes a backup, and so many newer ones that their number no longer protects it. */
+    private Path backUpAndAge(RunStep.Builder backup) {
+        StepResult result = run(backup);
+        for (int i = 0; i < BackupStore.DEFAULT_KEEP; i++) {
+            run(step("backup").putValues("hop.id", "r1." + i));
+        }
+        return Path.of(ReplacedFacts.of(result.getFactsMap()).locations().get(0).path());
+    }
+
+    private ReplacedDataResult use(String hop, boolean merge) throws InterruptedException {
+        return new ReplacedDataRequests(jobs.subjects().product(), jobs.backups())
+                .answer(UseReplacedData.newBuilder().setHop(hop).setMerge(merge).build());
+    }
+
     private RunStep.Builder restore(String script) throws IOException {
         Files.writeString(dir.resolve("restore.sh"), script);
         return step("restore").setBack(true);
     }
 
     private RunStep.Builder step(String phase) {
-        RunStep.Builder step = scene.order(phase).toBuilder();
+        RunStep.Builder step = scene.order(phase).toBuilder().setReplacedExpires(true);
         step.getIdBuilder().setAttempt(scene.results.size() + 1);
         return step;
     }

@@ -15,6 +15,7 @@ import dev.rota.cli.command.admin.NodesCommand;
 import dev.rota.cli.command.admin.NotificationsCommand;
 import dev.rota.cli.command.admin.RemoveNodeCommand;
 import dev.rota.cli.command.admin.ReplaceNodeCommand;
+import dev.rota.cli.command.admin.ReplacedDataCommand;
 import dev.rota.cli.command.admin.StatusCommand;
 import dev.rota.cli.command.admin.TestAccountCommand;
 import dev.rota.cli.command.base.CommandContext;
@@ -161,6 +162,8 @@ public final class Rota {
                         new RemoveNodeCommand(),
                         new TestAccountCommand(),
                         new BackupsCommand(),
+                        new ReplacedDataCommand.Merge(),
+                        new ReplacedDataCommand.Discard(),
                         new RestoreCommand(),
                         new RejoinCommand(),
                         new ModulesCommand(),

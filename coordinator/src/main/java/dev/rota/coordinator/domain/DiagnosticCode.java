@@ -29,6 +29,7 @@ public enum DiagnosticCode {
     QUORUM_LOST,
     RELEASE_AVAILABLE,
     RELEASE_PLANNED,
+    REPLACED_DATA,
     RETRYING,
     ROLLOUT_FAILED,
     RUN_FAILED,

@@ -7,6 +7,7 @@ import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.RehearsalProgress;
 import dev.rota.wire.agent.v1.RehearsalResult;
+import dev.rota.wire.agent.v1.ReplacedDataResult;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import dev.rota.wire.agent.v1.TestAccountResult;
@@ -52,6 +53,9 @@ public interface AgentEvents {
 
     /** The agent has answered a request about a test account. */
     void testAccount(String node, TestAccountResult result);
+
+    /** The agent has answered a request to merge or discard replaced data. */
+    void replacedData(String node, ReplacedDataResult result);
 
     /** The agent has listed the modules of its product. */
     void modules(String node, ModuleList list);

@@ -19,6 +19,7 @@ import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.RehearsalProgress;
 import dev.rota.wire.agent.v1.RehearsalResult;
+import dev.rota.wire.agent.v1.ReplacedDataResult;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import dev.rota.wire.agent.v1.TestAccountResult;
@@ -137,6 +138,12 @@ final class AgentInbox implements AgentEvents {
 
     @Override
     public void testAccount(String node, TestAccountResult result) {
+        nodes.seen(node);
+        agentQueries.answered(node, result);
+    }
+
+    @Override
+    public void replacedData(String node, ReplacedDataResult result) {
         nodes.seen(node);
         agentQueries.answered(node, result);
     }

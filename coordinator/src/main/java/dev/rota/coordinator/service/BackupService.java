@@ -1,9 +1,11 @@
 package dev.rota.coordinator.service;
 
+import com.google.common.collect.Maps;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.runtime.agents.CopyMonitor;
+import dev.rota.coordinator.runtime.agents.ReplacedDataReports;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
@@ -20,7 +22,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 
 /** Lists the backups on the nodes. See {@link OperatorApi} for the contract. */
 public final class BackupService {
@@ -85,18 +86,6 @@ public final class BackupService {
                 problems.add("the agent of " + node + " did not report its backups");
             } else {
                 list.getBackupsList().forEach(b -> all.addBackups(view(cluster, b)));
-                Stream.concat(
-                                list.getReplacedList().stream(),
-                                list.getBackupsList().stream()
-                                        .filter(b -> b.hasKeepUntil()
-                                                && b.getProblem().isEmpty()))
-                        .forEach(b -> all.addReplacedBuilder()
-                                .setCluster(cluster)
-                                .setNode(node)
-                                .setRollout(b.getRollout())
-                                .setPath(b.getPath())
-                                .setSizeBytes(b.getSizeBytes())
-                                .setKeepUntil(b.getKeepUntil()));
                 list.getCopiesList()
                         .forEach(copy -> all.addCopiesBuilder()
                                 .setBackup(view(cluster, copy.getBackup()))
@@ -111,6 +100,10 @@ public final class BackupService {
                 list.getProblemsList().forEach(p -> problems.add(node + ": " + p));
             }
         });
+        clusterOf.values().stream()
+                .distinct()
+                .forEach(cluster -> all.addAllReplaced(ReplacedDataReports.of(
+                        cluster, Maps.filterKeys(lists, node -> cluster.equals(clusterOf.get(node))))));
         return all.addAllProblems(problems).build();
     }
 

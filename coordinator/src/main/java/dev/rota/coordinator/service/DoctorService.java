@@ -60,6 +60,7 @@ public final class DoctorService {
     private final RunDoctor runs;
     private final FailoverDoctor failover;
     private final CopyDoctor copies;
+    private final ReplacedDataService replaced;
     private final CertificateExpiry certificates;
     private final DriftAcceptance acceptance;
     private final ManualRepairs manualRepairs;
@@ -80,6 +81,7 @@ public final class DoctorService {
             RunDoctor runs,
             FailoverDoctor failover,
             CopyDoctor copies,
+            ReplacedDataService replaced,
             CertificateExpiry certificates,
             DriftAcceptance acceptance,
             ManualRepairs manualRepairs,
@@ -99,6 +101,7 @@ public final class DoctorService {
         this.runs = runs;
         this.failover = failover;
         this.copies = copies;
+        this.replaced = replaced;
         this.certificates = certificates;
         this.acceptance = acceptance;
         this.manualRepairs = manualRepairs;
@@ -162,6 +165,10 @@ public final class DoctorService {
             found = found.thenCompose(b -> examined.join().survey().isPresent()
                     ? recovery.advised(b, c, examined.join().survey().orElseThrow())
                     : CompletableFuture.completedFuture(b));
+        }
+        // No remedy concerns these, so they come after the advice.
+        for (Inventory.Cluster c : clusters) {
+            found = found.thenCombine(replaced.problems(c), Diagnosis.Builder::addAllProblems);
         }
         return found.thenApply(Diagnosis.Builder::build);
     }

@@ -16,6 +16,7 @@ public record OperatorApi(
         RolloutService rollouts,
         RolloutStreamService streams,
         BackupService backups,
+        ReplacedDataService replacedData,
         ModuleService modules,
         ScriptService scripts,
         MembershipService coordinators,

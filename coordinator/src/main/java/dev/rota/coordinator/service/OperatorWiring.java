@@ -109,6 +109,7 @@ public final class OperatorWiring {
                         c.newAcceptance()));
         RecoveryService recovery = new RecoveryService(
                 gate, config, new AdviceCache(adviser, c.observer(), c.agents(), executor), c::delay);
+        ReplacedDataService replacedData = new ReplacedDataService(gate, state, config, c.agentQueries());
         return new OperatorApi(
                 new StatusService(gate, recovery, config, status, explanations),
                 new CatalogueService(gate, catalogue, artifacts, config::recipes, clock),
@@ -135,6 +136,7 @@ public final class OperatorWiring {
                         c.forecasts()),
                 new RolloutStreamService(gate, state, c.agents(), rollouts, c.logs(), c.forecasts(), streams, clock),
                 new BackupService(gate, config, c.copies()),
+                replacedData,
                 modules,
                 new ScriptService(
                         gate,
@@ -164,6 +166,7 @@ public final class OperatorWiring {
                         new RunDoctor(state, c.standingScripts(), c.advanceChecks()),
                         new FailoverDoctor(c.members(), c.agents()),
                         new CopyDoctor(config, c.copies()),
+                        replacedData,
                         new CertificateExpiry(state, c.members(), c.announcements(), clock),
                         c.newAcceptance(),
                         c.newManualRepairs(),

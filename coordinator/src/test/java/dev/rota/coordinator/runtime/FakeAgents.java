@@ -172,6 +172,14 @@ public final class FakeAgents implements AgentLinks {
                                     .addCopies(BackupCopy.newBuilder()
                                             .setBackup(Backup.newBuilder().setAt(TimeCodec.timestamp(Shop.NOON))))
                                     .build());
+        } else if (m.hasListBackups()) {
+            coordinator
+                    .agentEvents()
+                    .backups(
+                            node,
+                            BackupList.newBuilder()
+                                    .setRequestId(m.getListBackups().getRequestId())
+                                    .build());
         } else if (m.hasRunStep()) {
             run(node, m.getRunStep());
         } else if (m.hasResultAck()) {

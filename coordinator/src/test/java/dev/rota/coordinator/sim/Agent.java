@@ -164,6 +164,10 @@ public final class Agent {
                 answer(
                         () -> model.testAccount(message.getChangeTestAccount()),
                         (to, result) -> to.testAccount(node, result));
+            case USE_REPLACED_DATA ->
+                answer(
+                        () -> model.useReplacedData(message.getUseReplacedData()),
+                        (to, result) -> to.replacedData(node, result));
             case REHEARSE ->
                 later(
                         REHEARSAL_MS,

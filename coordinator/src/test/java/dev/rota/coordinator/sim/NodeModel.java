@@ -10,9 +10,11 @@ import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.Observe;
 import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.Rehearse;
+import dev.rota.wire.agent.v1.ReplacedDataResult;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepResult;
 import dev.rota.wire.agent.v1.TestAccountResult;
+import dev.rota.wire.agent.v1.UseReplacedData;
 
 /** The host and product behind one simulated {@link Agent}. */
 public interface NodeModel {
@@ -37,6 +39,13 @@ public interface NodeModel {
         return TestAccountResult.newBuilder()
                 .setRequestId(ask.getRequestId())
                 .setAccount("rota-test")
+                .build();
+    }
+
+    default ReplacedDataResult useReplacedData(UseReplacedData ask) {
+        return ReplacedDataResult.newBuilder()
+                .setRequestId(ask.getRequestId())
+                .setUnknown(true)
                 .build();
     }
 

@@ -14,17 +14,19 @@ import java.util.regex.Pattern;
  * {@code Recipe} stay as they are.
  *
  * @param hotFixes lists the modules that differ from the installed release
+ * @param merge returns what the running product lacks from replaced data
  * @param testsDrained whether the smoke tests and the census work on a drained node
  */
 public record RecipeExtensions(
         Optional<TestAccountCommands> testAccount,
         Optional<ErrorPattern> errorLog,
         Optional<Recipe.Query> hotFixes,
+        Optional<Work.Run> merge,
         List<NeedlessStep> needless,
         boolean testsDrained) {
     /** For a recipe that uses none of these keys. */
-    public static final RecipeExtensions NONE =
-            new RecipeExtensions(Optional.empty(), Optional.empty(), Optional.empty(), List.of(), false);
+    public static final RecipeExtensions NONE = new RecipeExtensions(
+            Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of(), false);
 
     /**
      * How an agent gets an account of its own.

@@ -70,8 +70,16 @@ public final class ReplacedDataLock {
         }
     }
 
-    /** Lets a step that runs as this user add to the stores of an earlier attempt. */
-    public static void unlock(Path directory, RunAs user) throws IOException {
+    /** Lets a command that runs as this user work on the directory and its stores. */
+    public static void open(Path directory, RunAs user) throws IOException {
+        Optional<RunAs.Ids> owner = user.ids();
+        if (owner.isPresent()) {
+            FileTrees.chown(directory, owner.get().uid(), owner.get().gid());
+        }
+        unlock(directory, user);
+    }
+
+    private static void unlock(Path directory, RunAs user) throws IOException {
         Optional<RunAs.Ids> owner = user.ids();
         for (Path store : stores(directory)) {
             if (owner.isPresent()) {

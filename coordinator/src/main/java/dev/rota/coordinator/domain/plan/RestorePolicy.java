@@ -53,7 +53,7 @@ public enum RestorePolicy {
 
     /** What happens to the data, for an operator. */
     public String effect() {
-        String kept = " and kept for " + ReplacedFacts.RETENTION.toDays() + " days";
+        String kept = " and kept for at least " + ReplacedFacts.RETENTION.toDays() + " days";
         return switch (this) {
             case UNGUARDED ->
                 "the data that it replaces may not be kept, because an agent or coordinator was older than 1.2.0 at planning";

@@ -53,6 +53,10 @@ final class AgentMessageLimits {
                 bounds.text("test_account.account", message.getTestAccount().getAccount(), NAME);
                 bounds.text("test_account.error", message.getTestAccount().getError(), SENTENCE);
             }
+            case REPLACED_DATA -> {
+                bounds.texts("replaced_data.lines", message.getReplacedData().getLinesList(), 20, SENTENCE);
+                bounds.text("replaced_data.error", message.getReplacedData().getError(), SENTENCE);
+            }
             case HEARTBEAT -> {
                 bounds.time("heartbeat.at", message.getHeartbeat().getAt());
                 bounds.text(
@@ -164,6 +168,7 @@ final class AgentMessageLimits {
                     text("backups.node", b.getNode(), NAME);
                     text("backups.path", b.getPath(), VALUE);
                     text("backups.problem", b.getProblem(), VALUE);
+                    text("backups.beyond", b.getBeyond(), SENTENCE);
                 });
     }
 

@@ -181,6 +181,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
                 case RESULT -> events.result(node, message.getResult());
                 case BACKUPS -> events.backups(node, message.getBackups());
                 case TEST_ACCOUNT -> events.testAccount(node, message.getTestAccount());
+                case REPLACED_DATA -> events.replacedData(node, message.getReplacedData());
                 case MODULES -> events.modules(node, message.getModules());
                 case REHEARSAL_PROGRESS -> events.rehearsalProgress(node, message.getRehearsalProgress());
                 case REHEARSAL_RESULT -> events.rehearsalResult(node, message.getRehearsalResult());

@@ -58,6 +58,8 @@ public final class OperatorServices {
                         .unary(OperatorGrpc.getExplainMethod(), api.status()::explain)
                         .stream(OperatorGrpc.getReadLogsMethod(), api.streams()::logs)
                         .unary(OperatorGrpc.getListBackupsMethod(), api.backups()::list)
+                        .unary(OperatorGrpc.getMergeReplacedDataMethod(), api.replacedData()::merge)
+                        .unary(OperatorGrpc.getDiscardReplacedDataMethod(), api.replacedData()::discard)
                         .upload(OperatorGrpc.getUploadModulesMethod(), api.modules()::upload)
                         .unary(OperatorGrpc.getListModulesMethod(), api.modules()::list)
                         .unary(OperatorGrpc.getRunScriptMethod(), api.scripts()::run)

@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.agents;
 
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.port.AgentLinks;
+import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Artifact;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.ChangeTestAccount;
@@ -9,7 +10,9 @@ import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.ListBackups;
 import dev.rota.wire.agent.v1.ListModules;
 import dev.rota.wire.agent.v1.ModuleList;
+import dev.rota.wire.agent.v1.ReplacedDataResult;
 import dev.rota.wire.agent.v1.TestAccountResult;
+import dev.rota.wire.agent.v1.UseReplacedData;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
 
-/** Queries agents for their backups, modules and packages, and has them change their test accounts. Thread-safe. */
+/** Queries agents for their backups, modules and packages, and has them change their test accounts and replaced data. Thread-safe. */
 public final class AgentQueries {
     /** The timeout for listing backups. An agent of an older version may never respond. */
     private static final Duration FOR_BACKUPS = Duration.ofSeconds(5);
@@ -37,6 +40,7 @@ public final class AgentQueries {
     private final QueryRound.Table<BackupList> backups;
     private final QueryRound.Table<ModuleList> modules;
     private final QueryRound.Table<TestAccountResult> testAccounts;
+    private final QueryRound.Table<ReplacedDataResult> replacedData;
     private final LongSupplier term;
 
     /** {@code timers} ends the rounds in which an agent does not respond. {@code term} supplies the leader's term. */
@@ -44,6 +48,7 @@ public final class AgentQueries {
         this.backups = new QueryRound.Table<>(links, timers, FOR_BACKUPS);
         this.modules = new QueryRound.Table<>(links, timers, FOR_MODULES);
         this.testAccounts = new QueryRound.Table<>(links, timers, FOR_TEST_ACCOUNTS);
+        this.replacedData = new QueryRound.Table<>(links, timers, ReplacedFacts.MERGE_LIMIT.plusMinutes(1));
         this.term = term;
     }
 
@@ -125,6 +130,25 @@ public final class AgentQueries {
                 .thenApply(answers -> Optional.ofNullable(answers.get(agent)));
     }
 
+    /** Lets an agent merge or discard the data that a hop has replaced. The result is empty if it does not respond in time. */
+    public CompletableFuture<Optional<ReplacedDataResult>> useReplacedData(String node, String hop, boolean merge) {
+        return replacedData
+                .ask(
+                        List.of(node),
+                        id -> CoordinatorMessage.newBuilder()
+                                .setUseReplacedData(UseReplacedData.newBuilder()
+                                        .setRequestId(id)
+                                        .setTerm(term.getAsLong())
+                                        .setHop(hop)
+                                        .setMerge(merge))
+                                .build())
+                .thenApply(answers -> Optional.ofNullable(answers.get(node)));
+    }
+
+    public void answered(String node, ReplacedDataResult result) {
+        replacedData.answered(node, result.getRequestId(), result);
+    }
+
     public void answered(String node, TestAccountResult result) {
         testAccounts.answered(node, result.getRequestId(), result);
     }
@@ -142,5 +166,6 @@ public final class AgentQueries {
         backups.gone(node);
         modules.gone(node);
         testAccounts.gone(node);
+        replacedData.gone(node);
     }
 }

@@ -17,6 +17,7 @@ import dev.rota.coordinator.plan.PlannedMounts;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.ReplacedWrites;
 import dev.rota.wire.agent.v1.RunStep;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -54,6 +55,8 @@ final class RollbackStepRequests {
         rollout.hop().rollbackOf().ifPresent(source -> complete(order, rollout, source, step, data));
         String node = step.key().node();
         order.setDiscardReplaced(rollout.restores(node) == RestorePolicy.DISCARD);
+        order.setReplacedExpires(ReplacedWrites.mayExpire(rollout, node))
+                .setReplacedComplete(ReplacedWrites.areComplete(rollout, node, phase));
         PlannedMounts.spared(rollout.plan(), node).ifPresent(order::setSparedMounts);
         if (phase == Phase.CHECK && !step.undo()) {
             order.setVerifyOnly(rollout.lane(node).stream().anyMatch(PlannedStep::isBackupCheck));

@@ -27,6 +27,7 @@ import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ReplacedDataReports;
 import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.operator.v1.Answer;
@@ -378,19 +379,12 @@ public final class RolloutViews {
             facts.locations()
                     .forEach(location -> kept.put(
                             step.executor() + ":" + location.path(),
-                            ReplacedData.newBuilder()
-                                    .setCluster(s.plan().cluster())
-                                    .setNode(step.executor())
-                                    .setRollout(s.id())
-                                    .setPath(location.path())
-                                    .setSizeBytes(location.sizeBytes())
-                                    .setKeepUntil(TimeCodec.timestamp(location.keepUntil()))
-                                    .build()));
+                            ReplacedDataReports.of(s.plan().cluster(), step.executor(), s.id(), location)));
         }
         s.skipped().stream()
                 .filter(skip -> !skip.turn() && (skip.phase() == Phase.BACKUP || skip.phase() == Phase.RESTORE))
                 .forEach(skip -> notes.add(skip.node() + ": " + skip.by() + " gave up "
                         + (skip.phase() == Phase.BACKUP ? "the backup of " : "") + "the replaced data (--no-backup)"));
-        view.addAllReplaced(kept.values()).addAllRestoreNotes(notes);
+        view.addAllReplaced(ReplacedDataReports.completeFirst(kept.values())).addAllRestoreNotes(notes);
     }
 }

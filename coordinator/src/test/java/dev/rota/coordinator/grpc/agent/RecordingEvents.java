@@ -6,6 +6,7 @@ import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
+import dev.rota.wire.agent.v1.ReplacedDataResult;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import dev.rota.wire.agent.v1.TestAccountResult;
@@ -70,4 +71,7 @@ public final class RecordingEvents implements AgentEvents {
 
     @Override
     public void testAccount(String node, TestAccountResult result) {}
+
+    @Override
+    public void replacedData(String node, ReplacedDataResult result) {}
 }

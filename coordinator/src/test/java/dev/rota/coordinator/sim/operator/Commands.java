@@ -24,6 +24,7 @@ import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
 import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.RepairRequest;
+import dev.rota.wire.operator.v1.ReplacedDataRequest;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutControl;
 import java.time.Duration;
@@ -247,6 +248,13 @@ final class Commands {
                         .migrateManually(new StepKey(r.id(), node, Phase.MIGRATE, r.attempts(node, Phase.MIGRATE))));
     }
 
+    private static ReplacedDataRequest copy(Arguments a) {
+        return ReplacedDataRequest.newBuilder()
+                .setNode(a.at(3))
+                .setCopy(a.at(4))
+                .build();
+    }
+
     /** The operator changes the product's members too: a new machine copies a running node, and a removed one is scrapped. */
     private void nodes(Arguments a) throws Refusal {
         Shop shop = world.shop();
@@ -258,6 +266,10 @@ final class Commands {
                     .setRemove(a.has("--remove"))
                     .build();
             client.call("ChangeTestAccounts", (s, id) -> s.api().inventory().changeTestAccounts(ADMIN, q));
+        } else if (a.at(2).equals("merge-data")) {
+            client.call("MergeReplacedData", (s, id) -> s.api().replacedData().merge(ADMIN, copy(a)));
+        } else if (a.at(2).equals("discard-data")) {
+            client.call("DiscardReplacedData", (s, id) -> s.api().replacedData().discard(ADMIN, copy(a)));
         } else if (a.at(2).equals("restore") || a.at(2).equals("rejoin")) {
             plans.plan(a);
         } else if (a.at(2).equals("accept") && a.has("--data")) {

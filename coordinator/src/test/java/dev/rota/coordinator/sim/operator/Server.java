@@ -1,6 +1,8 @@
 package dev.rota.coordinator.sim.operator;
 
+import dev.rota.contract.Values;
 import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.wire.agent.v1.RunStep;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The truth about one node of the {@link Shop}. */
 final class Server {
@@ -20,6 +23,8 @@ final class Server {
     final NodeFiles files = new NodeFiles();
     /** Oldest first. */
     final List<Backup> backups = new ArrayList<>();
+    /** The data that restores have replaced, by hop. */
+    final Map<String, dev.rota.wire.agent.v1.Backup> replaced = new TreeMap<>();
 
     /** Its role or shard. */
     GroupId place = GroupId.NONE;
@@ -113,5 +118,18 @@ final class Server {
         return name + (destroyed ? " destroyed" : runs() ? " runs " + running : " stopped at " + installed) + ", "
                 + store + (files.changed() ? ", edit " + files.disk.number() : "")
                 + (drained ? ", drained" : "") + (group == 0 ? "" : ", group " + group);
+    }
+
+    void keepReplaced(RunStep order) {
+        String hop = order.getValuesOrThrow(Values.HOP_ID);
+        replaced.put(
+                hop,
+                dev.rota.wire.agent.v1.Backup.newBuilder()
+                        .setRollout(order.getId().getRolloutId())
+                        .setHop(hop)
+                        .setPath("/replaced/" + hop)
+                        .setExpires(order.getReplacedExpires())
+                        .setComplete(order.getReplacedComplete())
+                        .build());
     }
 }

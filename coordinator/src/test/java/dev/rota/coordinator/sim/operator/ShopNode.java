@@ -5,6 +5,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Values;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.sim.NodeModel;
+import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ListBackups;
@@ -18,8 +19,10 @@ import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.Rehearse;
 import dev.rota.wire.agent.v1.RehearsedHop;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
+import dev.rota.wire.agent.v1.ReplacedDataResult;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepResult;
+import dev.rota.wire.agent.v1.UseReplacedData;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -180,7 +183,16 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
                 .setVersion(version(b.release()))
                 .setSha256(b.sha256())
                 .setVerified(true));
-        return list.build();
+        return list.addAllReplaced(server.replaced.values()).build();
+    }
+
+    @Override
+    public ReplacedDataResult useReplacedData(UseReplacedData ask) {
+        Backup copy = ask.getMerge() ? server.replaced.get(ask.getHop()) : server.replaced.remove(ask.getHop());
+        return ReplacedDataResult.newBuilder()
+                .setRequestId(ask.getRequestId())
+                .setUnknown(copy == null)
+                .build();
     }
 
     @Override

@@ -62,6 +62,7 @@ final class ShopRecipe {
         text.append("recipe: ").append(name(traits)).append('\n');
         text.append("about: Revision ").append(revision).append(".\n");
         text.append("smoke: [{title: login, run: [shopctl, login]}]\n");
+        text.append("merge: {run: [shopctl, merge]}\n");
         text.append("test_account: {test: login, create: {run: [shopctl, add]}, remove: {run: [shopctl, remove]}}\n");
         text.append("path: {rule: ")
                 .append(has(Trait.HOPS) ? "every-release" : "direct")

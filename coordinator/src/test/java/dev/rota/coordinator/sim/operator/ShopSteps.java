@@ -407,6 +407,9 @@ final class ShopSteps {
                     throw new Breach("shared data is restored under a running node", toString());
                 }
                 checkGuards(backup.get());
+                if (!order.getDiscardReplaced() && !shop.has(Trait.OVERWRITES)) {
+                    server.keepReplaced(order);
+                }
                 server.store.replaceWith(data);
                 if (shop.has(Trait.JOIN)) {
                     shop.detach(server);
