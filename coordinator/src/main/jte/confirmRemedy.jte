@@ -19,6 +19,7 @@
       @template.part.fact(name = "Keeps", value = remedy.getKeeps())
       @template.part.fact(name = "Loses", value = readable(remedy.getLoses()))
       @template.part.fact(name = "Downtime", value = remedy.getDowntime().equals("none") ? "none expected" : remedy.getDowntime().isEmpty() ? "" : "a full stop")
+      @template.part.fact(name = "Then", value = remedy.getStepsList().stream().anyMatch(step -> step.getPlan().getAcceptLoss() && step.getPlan().getRejoinCount() == 0) ? "if the service is up, the rollout pauses after its checks; Resume closes the service" : "")
       @template.part.fact(name = "Doubt", value = remedy.getDoubt())
       @for(var warning : remedy.getWarningsList())
         @template.part.fact(name = "Warning", value = readable(warning))

@@ -444,7 +444,14 @@ public record Recipe(
         PhaseSpec spec = phases.get(phase);
         return !Availability.NEED_PRODUCT.contains(phase)
                 || availability.whileStopped().contains(phase)
-                || (spec != null && (spec.stopped() || spec.on() == On.PEER));
+                || (phase == Phase.BACKUP && backsUpStopped())
+                || (spec != null && spec.on() == On.PEER);
+    }
+
+    /** Whether a full stop takes all backups after the stop. A node that leaves its cluster must be backed up before that. */
+    public boolean backsUpStopped() {
+        PhaseSpec backup = phases.get(Phase.BACKUP);
+        return backup != null && backup.stopped() && !phases.containsKey(Phase.LEAVE);
     }
 
     /** Whether a plan may include a stopped node. Joining can wipe a node, so its turn must include backup and leave. */

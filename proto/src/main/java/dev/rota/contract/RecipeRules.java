@@ -126,9 +126,6 @@ final class RecipeRules {
                     "phase 'backup' needs an archive action, which lists, hashes and verifies the backup:"
                             + " archive: {paths: [PATH], to: \"${backup.dir}/data.tar.gz\"}");
         }
-        if (backup != null && backup.stopped() && recipe.phases().containsKey(Phase.LEAVE)) {
-            problem(Phase.BACKUP, "a node must be backed up before it leaves the cluster; remove 'stopped'");
-        }
     }
 
     private void shrink() {

@@ -281,6 +281,7 @@ phases:
         proxy: {haproxy: "${balancer}", authorization: "${balancer_authorization}", backend: "${c2s_backend}", server: "${balancer_server}", do: check}
         within: 30s
   backup:
+    stopped: true                       # the last node of a full stop is backed up again, after its last write
     within: 2h
     estimate: 2s
     do:
@@ -289,16 +290,17 @@ phases:
         when: {hop.rejoin: .+}
         run: [sh, "${script.node}", reaches, "${hop.rejoin}"]
       - title: dump and verify the databases, and collect the node's files
-        run: [sh, "${script.backup}", collect, "${backup.dir}/content", "${backup.shared}"]
+        run: [sh, "${script.backup}", collect, "${backup.dir}/content", "${backup.shared}", "${hop.backup}"]
       - title: archive the backup
-        archive:
-          paths: ["${backup.dir}/content/rota.backup", "${backup.dir}/content/conf", "${backup.dir}/content/node"]
-          to: "${backup.dir}/ejabberd.tar.zst"
+        archive: {paths: ["${backup.dir}/content/*"], to: "${backup.dir}/ejabberd.tar.zst"}
       - remove: {paths: ["${backup.dir}/content"]}
   drain:
     within: 30m
     estimate: 2s
     do:
+      - title: disconnect all clients, whose writes the restore would discard
+        when: {hop.restore: .+}
+        run: [sh, "${script.node}", disconnect]
       - title: every persistent table has a full copy on another node
         run: [sh, "${script.node}", secure, "${hop.restore}${hop.rejoin}"]
       - title: finish the requests in progress
@@ -314,10 +316,10 @@ phases:
         proxy: {haproxy: "${balancer}", authorization: "${balancer_authorization}", backend: "${c2s_backend}", server: "${balancer_server}", do: maintenance}
         within: 30s
       - title: close the listeners
-        when: {balancer: ""}
+        when: {balancer: "", hop.restore: ""}
         run: [sh, "${script.node}", close]
       - title: wait for clients to resume their sessions on other nodes
-        when: {hop.rejoin: ""}
+        when: {hop.rejoin: "", hop.restore: ""}
         run: [sh, "${script.node}", move]
   leave:
     on: peer
@@ -428,7 +430,7 @@ rollback:
     within: 30m
     do:
       - title: leave the cluster
-        run: [sh, "${script.node}", rollback, "${node.member}"]
+        run: [sh, "${script.node}", rollback, "${node.member}", "${hop.restore}"]
         until: [{members: {lacks: "${node.member}"}}]
   restore:
     within: 2h

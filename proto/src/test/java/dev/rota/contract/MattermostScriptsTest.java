@@ -102,13 +102,13 @@ class MattermostScriptsTest {
         chat.text("chat/config/config.json", "{\"PluginSettings\": {\"Directory\": \"./addons\"}}");
         chat.text("chat/addons/playbooks/plugin.json", "{}");
         chat.text("chat/addons/org.poll/plugin.json", "{}");
-        Path script = chat.text("server", "(exec -a addons/org.poll/server/plugin bash -c 'echo; read -r _'); :");
+        Path script = chat.text("server", "(exec -a addons/playbooks/server/plugin bash -c 'echo; read -r _'); :");
         Process server = new ProcessBuilder("bash", script.toString()).start();
         try {
             assertThat(server.getInputStream().read()).isEqualTo('\n');
             chat.program("systemctl", "echo MainPID=" + server.pid());
             assertThat(chat.script("census", "plugins").output().lines())
-                    .containsExactly("plugin org.poll", "versioned: plugin playbooks", "running-plugin org.poll");
+                    .containsExactly("plugin org.poll", "versioned: plugin playbooks", "running-plugin playbooks");
         } finally {
             server.getOutputStream().close();
         }

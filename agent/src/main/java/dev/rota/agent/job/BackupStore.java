@@ -304,6 +304,14 @@ public final class BackupStore {
         return replacedData;
     }
 
+    /** Deletes a completed backup that a step is about to repeat, because a recipe may reuse the dump that it finds. */
+    synchronized void discardEarlier(Path directory) throws IOException {
+        if (Files.exists(recordOf(directory))) {
+            FileTrees.delete(directory);
+            Files.delete(recordOf(directory));
+        }
+    }
+
     private synchronized Backup record(RunStep order, Map<String, String> facts, Instant now) throws IOException {
         Backup made = Backup.newBuilder()
                 .setRollout(order.getId().getRolloutId())

@@ -409,6 +409,9 @@ public final class JobManager implements AutoCloseable {
             context = context.with(StepContext.CONFIGURATION_KEPT, "yes");
         }
         prefetcher.yieldTo(context.artifact());
+        if (id.phase() == Phase.BACKUP) {
+            backups.discardEarlier(contexts.backup(order));
+        }
         makeBackupDirectory(context, phase, contexts.backup(order));
         Duration timeout =
                 order.getTimeoutMs() == 0 ? phase.within() : Duration.ofMillis(order.getTimeoutMs() & 0xffffffffL);

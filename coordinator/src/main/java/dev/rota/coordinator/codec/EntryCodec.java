@@ -228,6 +228,11 @@ public final class EntryCodec {
         }
 
         @Override
+        public RolloutChangedRecord.Builder servedAgain(Event.ServedAgain e) {
+            return timePassed(new Event.TimePassed(e.at()));
+        }
+
+        @Override
         public RolloutChangedRecord.Builder timePassed(Event.TimePassed e) {
             return to.setTimePassed(TimePassedRecord.getDefaultInstance());
         }

@@ -28,6 +28,7 @@ public enum DiagnosticCode {
     QUORUM_AT_RISK,
     QUORUM_LOST,
     RELEASE_AVAILABLE,
+    RESTORE_PREPARED,
     RELEASE_PLANNED,
     REPLACED_DATA,
     RETRYING,

@@ -27,8 +27,9 @@ public final class RestoreForecast {
         if (!restoring.isEmpty()) {
             boolean gap = policy.backsUp()
                     && restoring.stream()
-                            .anyMatch(hop -> plan.first(hop, Phase.BACKUP).orElse(0)
-                                    < plan.first(hop, Phase.STOP).orElse(0));
+                            .anyMatch(hop -> plan.first(hop, Phase.DRAIN).isEmpty()
+                                    && plan.first(hop, Phase.BACKUP).orElse(0)
+                                            < plan.first(hop, Phase.STOP).orElse(0));
             return policy.effect() + (gap ? "; that backup misses writes between it and the stop" : "");
         }
         boolean automatic = plan.operation() instanceof Operation.Upgrade

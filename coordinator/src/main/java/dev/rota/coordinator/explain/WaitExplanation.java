@@ -49,6 +49,7 @@ public record WaitExplanation(
         Optional<Phase> phase,
         List<String> evidence,
         List<Answer> answers) {
+    public static final String PREPARED = "the restore is prepared, and clients can write until the rollout is resumed";
 
     /** The code of a rollout that waits for an agent that does not answer. */
     public static final String AGENT_SILENT = HoldCode.AGENT_SILENT.name();
@@ -180,6 +181,8 @@ public record WaitExplanation(
                     Stream.concat(toDo(s).stream(), u.asked().map(HoldAnswers::asked).stream())
                             .toList(),
                     answers(s));
+        } else if (s.status() instanceof RolloutStatus.Paused p && isPrepared(s)) {
+            return simple(s, Awaited.operator(PREPARED), Optional.of(p.at()));
         } else if (s.status() instanceof RolloutStatus.Paused p) {
             return CanaryPause.of(s)
                     .map(pause -> new WaitExplanation(
@@ -249,11 +252,20 @@ public record WaitExplanation(
         return recipe.answers(s, answers(s));
     }
 
+    /** Whether a rollout that restores has paused by its plan, before it closes the service. */
+    public static boolean isPrepared(RolloutState s) {
+        return s.status() instanceof RolloutStatus.Paused p
+                && p.planned()
+                && s.plan().operation().recovers();
+    }
+
     /** The answers available to an operator now. */
     public static List<Answer> answers(RolloutState s) {
         String id = s.id();
         String check = CanaryPause.of(s).isPresent() ? "check the canaries, then " : "";
-        Answer resume = ControlCommand.RESUME.answer(s, check + "continue with the next batch");
+        Answer resume = ControlCommand.RESUME.answer(
+                s,
+                isPrepared(s) ? "close the service, and restore the backups" : check + "continue with the next batch");
         Answer pause = ControlCommand.PAUSE.answer(s, "pause at the next safe point");
         if (s.status() instanceof RolloutStatus.Unconfirmed u) {
             String which = u.open().size() == 1 ? u.open().get(0) : "--all";

@@ -3,9 +3,11 @@ package dev.rota.coordinator.history;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.List;
@@ -82,7 +84,13 @@ public final class ConfirmedSteps {
         if (!precedes(confirming.plan(), step, Phase.INSTALL)) {
             return true;
         }
-        boolean inBackups = precedes(confirming.plan(), step, Phase.BACKUP);
+        Plan earlier = confirming.plan();
+        PlannedHop first = earlier.hops().get(0);
+        boolean backedUpAgain = first.mode() == Mode.FULL_STOP
+                && earlier.batchesOf(first).stream()
+                        .skip(step.beforeBatch())
+                        .anyMatch(batch -> batch.has(Phase.BACKUP));
+        boolean inBackups = backedUpAgain || precedes(earlier, step, Phase.BACKUP);
         return since.stream().filter(ConfirmedSteps::restored).anyMatch(restore -> {
             Optional<String> source = restore.plan()
                     .rollbackOf()

@@ -292,6 +292,7 @@ public final class Coordinator implements AutoCloseable {
         Trigger reconcile = new Trigger();
         NodeRechecks rechecks =
                 new NodeRechecks(replica, config, agents, looks, changes, clock, () -> post.execute(reconcile));
+        ticks.subscribe(rechecks::tick);
         this.dispatcher = new Dispatcher(
                 replica::state,
                 nodes,

@@ -126,6 +126,7 @@ final class RecoveryPages {
                         api.plans()::create,
                         q.toBuilder()
                                 .setRequestId(Visit.requestId())
+                                .setPauseWhenPrepared(true)
                                 .setAgain(given(q.getAgain(), visit.field("reason")))
                                 .build())
                 .getId();

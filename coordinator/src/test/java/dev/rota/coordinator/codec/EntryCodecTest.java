@@ -308,6 +308,7 @@ class EntryCodecTest {
         events.add(Event.Began.class);
         events.add(Event.RecipeAdopted.class);
         events.add(Event.Rechecked.class);
+        events.add(Event.ServedAgain.class);
         assertThat(events).containsExactlyInAnyOrder(Event.class.getPermittedSubclasses());
     }
 

@@ -44,5 +44,11 @@ case Command of
         ok = mnesia:wait_for_tables(mnesia:system_info(tables), infinity),
         mnesia:system_info(db_nodes) =:= [node()] orelse Fail("the restored database has other members", []),
         Say("restored ~b tables", [length(mnesia:system_info(tables)) - 1]),
-        stopped = mnesia:stop()
+        stopped = mnesia:stop();
+    %% Offline. File is a directory with the files of the node that stopped last, which can therefore start alone.
+    "restore-files" ->
+        Directory = mnesia:system_info(directory),
+        [ok = file:delete(filename:join(Directory, Name)) || Name <- filelib:wildcard("*.{DAT,DCD,DCL,LOG,BUP}", Directory)],
+        [ok = file:rename(filename:join(File, Name), filename:join(Directory, Name)) || Name <- filelib:wildcard("*", File)],
+        Say("restored the files of the database", [])
 end.

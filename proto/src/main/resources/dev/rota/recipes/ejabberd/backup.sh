@@ -1,5 +1,8 @@
 # shellcheck shell=sh
-# Collects what a backup archives, and restores its data: sh backup COMMAND DIRECTORY [SHARED [VERSION PREVIOUS RESTORING]]
+# Collects what a backup archives, and restores its data:
+#   sh backup check DIRECTORY [SHARED VERSION PREVIOUS RESTORING]
+#   sh backup collect DIRECTORY SHARED [WHEN]
+#   sh backup restorable|restore DIRECTORY
 set -eu
 # shellcheck source-path=SCRIPTDIR source=common.sh
 . "$ROTA_COMMON"
@@ -7,7 +10,7 @@ directory=$2
 # ejabberd's unit may not be able to write anywhere else.
 dump=${ROTA_DUMP_DIRECTORY:-$ROTA_SPOOL}/rota.backup
 # The doctor may run check while a rehearsal makes its dump.
-[ "$1" = check ] || trap 'as_user rm -f "$dump" "$dump.read"' EXIT
+[ "$1" = check ] || trap 'as_user rm -rf "$dump" "$dump.read"' EXIT
 trap 'exit 143' INT TERM
 
 free_kb() { df -Pk "$1" | awk 'NR == 2 { print $4 }'; }
@@ -42,9 +45,9 @@ copy() {
       fail "cannot list all files of $PWD/$1 for the backup"
   } >"$directory/list"
   LC_ALL=C sort --zero-terminated --output "$directory/list" "$directory/list"
-  LC_ALL=C tar --create --file "$directory/files.tar" --dereference --hard-dereference --no-recursion --null --files-from "$directory/list" \
+  LC_ALL=C tar --create --file "$directory/files.tar" --acls --xattrs --dereference --hard-dereference --no-recursion --null --files-from "$directory/list" \
     2>"$directory/errors" || only_directories_changed || { cat "$directory/errors" >&2 && exit 1; }
-  tar --extract --file "$directory/files.tar" --preserve-permissions --directory "$2"
+  tar --extract --file "$directory/files.tar" --acls --xattrs --preserve-permissions --directory "$2"
 }
 
 copy_from_host() {
@@ -73,6 +76,41 @@ copy_from_container() {
   done
 }
 
+# Also notes what only the running node knows, for the backup after its stop.
+dump_running() {
+  as_user rm -rf "$dump"
+  { output=$(ctl --no-timeout backup "$dump" 2>&1) && [ -s "$host_dump" ]; } || fail "ejabberdctl backup failed: $(printf '%s\n' "$output" | head -n 3)"
+  # Mnesia restores a truncated file without complaint. Only an intact one comes out unchanged when it is rewritten.
+  evaluate "$ROTA_BACKUP_ERL" Command=read "File=$dump"
+  cmp "$host_dump" "$host_dump.read" || fail "the backup $dump is incomplete"
+  as_user rm "$dump.read"
+  as_user cat "$dump" >"$directory/rota.backup"
+  files=$(evaluate "$ROTA_BACKUP_ERL" Command=files File=)
+  installation=$(status installation)
+  printf '%s\n' "$files" | store "$ROTA_STATE/backup-files"
+  printf '%s\n' "$installation" | store "$ROTA_STATE/installation"
+}
+
+# The files of a stopped database are a backup as they are, and are copied much faster than Mnesia dumps them.
+copy_stopped() {
+  ! vm_pid >/dev/null || fail "$ROTA_NODE is still running"
+  mkdir "$directory/mnesia"
+  copy_mnesia "$spool" "$directory/mnesia"
+  [ -s "$directory/mnesia/schema.DAT" ] || fail "there is no Mnesia database in $spool"
+  files=$(cat "$ROTA_STATE/backup-files")
+  installation=$(cat "$ROTA_STATE/installation")
+}
+
+saved_mnesia() { if [ -d "$directory/mnesia" ]; then echo mnesia; else echo rota.backup; fi; }
+
+# The files travel through ejabberd's user, who must own them.
+restore_files() {
+  as_user rm -rf "$dump"
+  as_user mkdir "$dump"
+  tar --create --directory "$directory/mnesia" . | as_user tar -xof - -C "$dump"
+  replace_offline "$ROTA_BACKUP_ERL" Command=restore-files "File=$dump"
+}
+
 spool=$(on_host "$ROTA_SPOOL")
 host_dump=${ROTA_DUMP_DIRECTORY:-$spool}/rota.backup
 case $1 in
@@ -92,28 +130,27 @@ case $1 in
   restorable)
     trap 'chmod -R u+w "$directory" && rm -r "$directory"' EXIT
     # The backup may be larger than the database is now.
-    require_room 'the restore' $((2 * $(du -k "$directory/rota.backup" | total))) "$(mnesia_kb)"
+    require_room 'the restore' $((2 * $(du -k --summarize "$directory/$(saved_mnesia)" | total))) "$(mnesia_kb)"
     sh "$ROTA_DATABASE" restorable "$directory/node/sql"
     ;;
   collect)
     rm -rf "$directory"
     mkdir -p "$directory/conf" "$directory/node/files"
-    as_user rm -f "$dump"
-    { output=$(ctl --no-timeout backup "$dump" 2>&1) && [ -s "$host_dump" ]; } || fail "ejabberdctl backup failed: $(printf '%s\n' "$output" | head -n 3)"
-    # Mnesia restores a truncated file without complaint. Only an intact one comes out unchanged when it is rewritten.
-    evaluate "$ROTA_BACKUP_ERL" Command=read "File=$dump"
-    cmp "$host_dump" "$host_dump.read" || fail "the backup $dump is incomplete"
-    as_user rm "$dump.read"
-    as_user cat "$dump" >"$directory/rota.backup"
-    files=$(evaluate "$ROTA_BACKUP_ERL" Command=files File=)
+    if [ "${4:-}" = stopped ]; then copy_stopped; else dump_running; fi
     if in_compose; then copy_from_container; else copy_from_host; fi
-    status installation >"$directory/node/installation"
+    printf '%s\n' "$installation" >"$directory/node/installation"
+    rm -f "$directory/errors" "$directory/list" "$directory/files.tar"
     sh "$ROTA_DATABASE" dump "$directory/node/sql" "$3"
     ;;
   restore)
     sh "$ROTA_DATABASE" restorable "$directory/node/sql"
-    as_user tee "$dump" <"$directory/rota.backup" >/dev/null
-    replace_offline "$ROTA_BACKUP_ERL" Command=restore "File=$dump"
+    if [ "$(saved_mnesia)" = mnesia ]; then
+      restore_files
+    else
+      as_user rm -rf "$dump"
+      as_user tee "$dump" <"$directory/rota.backup" >/dev/null
+      replace_offline "$ROTA_BACKUP_ERL" Command=restore "File=$dump"
+    fi
     as_user rm -f "$ROTA_SPOOL/rota.left"
     sync -f "$spool"
     sh "$ROTA_DATABASE" restore "$directory/node/sql"

@@ -10,13 +10,28 @@ DeliverStored = fun({User, Host}) ->
         andalso mod_offline:count_offline_messages(User, Host) > 0
         andalso mod_offline:c2s_self_presence({xmpp:decode({xmlel, <<"presence">>, [], []}), #{jid => jid:make(User, Host), lserver => Host}})
 end,
+Close = fun() ->
+    persistent_term:put(rota_drained, true),
+    %% With CTL_OVER_HTTP, ejabberdctl needs its socket.
+    Control = [Endpoint || {{Port, _, _} = Endpoint, ejabberd_http, Options} <- ejabberd_option:listen(), not is_integer(Port),
+        lists:keymember(ejabberd_ctl, 2, maps:get(request_handlers, Options, []))],
+    [ok = supervisor:terminate_child(ejabberd_listener, Endpoint) || Endpoint <- Listeners -- Control]
+end,
+EndSessions = fun() ->
+    Left = Sessions(),
+    [ejabberd_c2s:cast(Pid, stop) || Pid <- Left],
+    Eventually(30000, fun() -> not lists:any(fun erlang:is_process_alive/1, Left) end)
+end,
 case Command of
-    "close" ->
-        persistent_term:put(rota_drained, true),
-        %% With CTL_OVER_HTTP, ejabberdctl needs its socket.
-        Control = [Endpoint || {{Port, _, _} = Endpoint, ejabberd_http, Options} <- ejabberd_option:listen(), not is_integer(Port),
-            lists:keymember(ejabberd_ctl, 2, maps:get(request_handlers, Options, []))],
-        [ok = supervisor:terminate_child(ejabberd_listener, Endpoint) || Endpoint <- Listeners -- Control];
+    "close" -> Close();
+    %% A closed listener leaves its connections open: those of other servers, of components and of the HTTP API too.
+    "disconnect" ->
+        Close(),
+        Ports = [Port || {Port, _, _} <- Listeners],
+        [catch gen_tcp:shutdown(Socket, read_write) || Socket <- erlang:ports(), erlang:port_info(Socket, name) =:= {name, "tcp_inet"},
+            {ok, {_, Port}} <- [inet:sockname(Socket)], lists:member(Port, Ports)],
+        Hook(add),
+        try EndSessions() after Hook(delete) end;
     %% A closed socket keeps the session, with its unacknowledged messages, for the client to resume on another node (XEP-0198).
     %% The other sessions are ended while the node is a member, so that their messages are delivered or stored.
     "move" ->
@@ -25,10 +40,7 @@ case Command of
         try
             [ejabberd_c2s:close(Pid, closed) || Pid <- Sessions()],
             mnesia:system_info(running_db_nodes) =:= [node()] orelse Eventually(5000, fun() -> Sessions() =:= [] end),
-            Left = Sessions(),
-            [ejabberd_c2s:cast(Pid, stop) || Pid <- Left],
-            Eventually(30000, fun() -> not lists:any(fun erlang:is_process_alive/1, Left) end)
-                orelse Fail("some sessions have not ended after 30 seconds, and their messages would be lost", [])
+            EndSessions() orelse Fail("some sessions have not ended after 30 seconds, and their messages would be lost", [])
         after Hook(delete)
         end,
         lists:foreach(DeliverStored, Users);

@@ -89,7 +89,7 @@ postgresql_check() {
   postgresql_archive database_check
 }
 
-postgresql_dump() { postgresql_archive database_dump "$dump"; }
+postgresql_dump() { postgresql_archive database_dump "$dump" ${archived:+--compress=0}; }
 
 postgresql_restorable() {
   pg_restore --list "$dump" >/dev/null || fail "pg_restore cannot read $dump: install the package postgresql-client-$major"
@@ -316,6 +316,8 @@ check_database() {
 
 dump_database() {
   is_supported && belongs_in_backup || return 0
+  # The service may be down meanwhile, and the archive's zstd is much faster than pg_dump's gzip.
+  archived=yes
   "${type}_connect"
   "${type}_dump"
   digest <"$dump" >"$dump.sha256"

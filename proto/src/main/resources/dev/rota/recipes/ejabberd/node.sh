@@ -151,9 +151,10 @@ case $1 in
     if [ -z "$2" ] && can_drain; then tables drain; fi
     add_fence
     ;;
-  close | move) if can_drain; then clients "$1"; fi ;;
+  close | move | disconnect) if can_drain; then clients "$1"; fi ;;
   leave | rollback)
-    tables "$1" "$2"
+    # A restore replaces the tables of all nodes, and each keeps a copy of its own.
+    [ -n "${3:-}" ] || tables "$1" "$2"
     evaluate "$ROTA_CLUSTER_ERL" Command=leave "Member=$2" Spool=
     ;;
   stop) stop ;;

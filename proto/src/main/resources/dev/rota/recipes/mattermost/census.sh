@@ -5,7 +5,7 @@
 # shellcheck source=../lib/census.sh
 . "$ROTA_CENSUS_LIB"
 
-# items KIND: marks Mattermost's own plugins, which a release may drop or disable.
+# items KIND: marks Mattermost's own plugins, which a release may drop unless they run.
 items() { sed -E "s/^(com\\.mattermost\\..*|mattermost-.*|playbooks|focalboard)\$/versioned: $1 &/; t; s/^./$1 &/"; }
 
 plugins() {
@@ -19,7 +19,7 @@ plugins() {
   # The server part of each active plugin is a child of the server.
   grep -lsxE "PPid:[[:space:]]+$pid" /proc/[0-9]*/status | while read -r status; do
     tr '\0' '\n' 2>/dev/null <"${status%/*}/cmdline" | sed -nE "1s,^(.*/)?$(basename "$directory")/([^/]+)/.*,\\2,p"
-  done | items running-plugin
+  done | sed 's/^./running-plugin &/'
 }
 
 database() {

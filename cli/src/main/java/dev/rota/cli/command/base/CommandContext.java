@@ -111,7 +111,7 @@ public final class CommandContext {
     }
 
     /** Does not describe a hold that the caller will show itself. */
-    ExitCode follow(OperatorClient client, Rollout rollout, boolean patient, Predicate<Hold> shownLater) {
+    public ExitCode follow(OperatorClient client, Rollout rollout, boolean patient, Predicate<Hold> shownLater) {
         Console shown = json() ? console : console.in(clocks(client, rollout.getBinding()));
         return new RolloutWatch(shown, session.interrupts(), session.pacer(), json(), patient, shownLater)
                 .briefly(brief)

@@ -116,7 +116,7 @@ public final class RecoverCommand extends RecoveryCommand {
         if (remedy.getNeedsReason() && why.isBlank()) {
             throw CommandFailure.of(ExitCode.USAGE, "this choice needs a reason", "give it with --reason TEXT");
         }
-        return new RemedyRunner(context(), client, why).run(yes ? remedy : current(client, remedy));
+        return runner(client, why).run(yes ? remedy : current(client, remedy));
     }
 
     private static ExitCode exitCode(Recovery advice) {

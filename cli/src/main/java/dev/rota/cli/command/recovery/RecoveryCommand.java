@@ -71,6 +71,15 @@ abstract class RecoveryCommand extends RemoteCommand {
         }
     }
 
+    final RemedyRunner runner(OperatorClient client, String reason) {
+        return new RemedyRunner(context(), client, reason, yes ? Optional.empty() : Optional.of(this::confirm));
+    }
+
+    /** Whether a remedy needs no question before its preparation, because it asks after it. */
+    final boolean asksWhenPrepared(Remedy remedy) {
+        return !yes && canAsk() && RemedyRunner.onlyRestores(remedy);
+    }
+
     /** Asks, unless {@code --yes} was given. */
     final void confirm(String question) throws InterruptedException {
         if (yes) {

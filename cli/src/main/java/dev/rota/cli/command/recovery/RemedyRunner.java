@@ -13,6 +13,7 @@ import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.Hold;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Remedy;
@@ -22,6 +23,7 @@ import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutControl;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 
 /** Sends the steps of a remedy as ordinary requests, and follows the work of each. */
@@ -38,9 +40,17 @@ final class RemedyRunner {
     private final CommandContext context;
     private final OperatorClient client;
     private final String reason;
+    private final Optional<Question> question;
     private boolean stopping;
 
-    RemedyRunner(CommandContext context, OperatorClient client, String reason) {
+    /** Asks the operator, and fails unless the answer is yes. */
+    interface Question {
+        void confirm(String text) throws InterruptedException;
+    }
+
+    /** With a {@code question}, a restore asks when it is prepared, so that the service closes directly after the answer. */
+    RemedyRunner(CommandContext context, OperatorClient client, String reason, Optional<Question> question) {
+        this.question = question;
         this.context = context;
         this.client = client;
         this.reason = reason;
@@ -50,6 +60,18 @@ final class RemedyRunner {
         return remedy.getPartial()
                 && !remedy.getPrecondition().getBlocks()
                 && remedy.getStepsList().stream().allMatch(RemedyStep::hasFollow);
+    }
+
+    /** Whether nothing is changed before the restore's own question, which can then be the only one. */
+    static boolean onlyRestores(Remedy remedy) {
+        return !remedy.hasPrecondition()
+                && remedy.getStepsCount() == 1
+                && remedy.getSteps(0).getPlan().getAcceptLoss();
+    }
+
+    /** Runs a remedy that {@link #onlyRestores}, and that the operator has not confirmed yet. */
+    ExitCode runUnconfirmed(Remedy remedy) throws InterruptedException {
+        return planAndApply(remedy.getSteps(0).getPlan(), context.requestId(), false);
     }
 
     /** Whether the last remedy has left a rollout on its way to a pause or an abort. */
@@ -85,10 +107,7 @@ final class RemedyRunner {
                 Rollout rollout = client.call(OperatorGrpc.getGetRolloutMethod(), step.getFollow());
                 yield stopping || STOPPING.contains(rollout.getState()) ? awaitStop(rollout, last) : follow(rollout);
             }
-            case PLAN ->
-                apply(ApplyPlanRequest.newBuilder()
-                        .setPlanId(plan(step.getPlan(), id).getId())
-                        .build());
+            case PLAN -> planAndApply(step.getPlan(), id, true);
             case PREPARE -> {
                 Plan plan = plan(step.getPrepare(), id);
                 if (!context.json()) {
@@ -138,24 +157,64 @@ final class RemedyRunner {
                 q.toBuilder().setRequestId(id).setAgain(given(q.getAgain())).build());
     }
 
-    private ExitCode apply(ApplyPlanRequest q) {
+    private ExitCode planAndApply(CreatePlanRequest q, String id, boolean confirmed) throws InterruptedException {
+        Plan plan =
+                plan(q.toBuilder().setPauseWhenPrepared(question.isPresent()).build(), id);
+        if (!confirmed && plan.getPausesBeforeCount() == 0) {
+            question.orElseThrow().confirm(restoreQuestion(plan.getCluster(), plan.getTo()));
+        }
+        return apply(ApplyPlanRequest.newBuilder().setPlanId(plan.getId()).build());
+    }
+
+    private ExitCode apply(ApplyPlanRequest q) throws InterruptedException {
         return follow(client.call(
                 OperatorGrpc.getApplyPlanMethod(),
                 q.toBuilder().setRequestId(context.requestId()).build()));
     }
 
-    private ExitCode follow(Rollout rollout) {
+    private ExitCode follow(Rollout rollout) throws InterruptedException {
         stopping = false;
-        ExitCode result = context.follow(client, rollout);
+        ExitCode result = context.follow(client, rollout, true, this::asksAbout);
         print("\n");
-        GetRolloutRequest q =
-                GetRolloutRequest.newBuilder().setRollout(rollout.getId()).build();
-        return result == ExitCode.ROLLOUT_FAILED
-                        && client.call(OperatorGrpc.getGetRolloutMethod(), q)
-                                .getState()
-                                .equals("rolled-back")
-                ? ExitCode.DONE
-                : result;
+        if (result != ExitCode.ROLLOUT_FAILED && result != ExitCode.HELD) {
+            return result;
+        }
+        Rollout now = client.call(
+                OperatorGrpc.getGetRolloutMethod(),
+                GetRolloutRequest.newBuilder().setRollout(rollout.getId()).build());
+        if (asksAbout(now.getHold())) {
+            return follow(confirmRestore(now));
+        }
+        return now.getState().equals("rolled-back") ? ExitCode.DONE : result;
+    }
+
+    private boolean asksAbout(Hold hold) {
+        return question.isPresent() && hold.getCode().equals("RESTORE_PREPARED");
+    }
+
+    private Rollout confirmRestore(Rollout prepared) throws InterruptedException {
+        print("The backups are readable, and the nodes are prepared. Clients can still write.\n");
+        try {
+            question.orElseThrow().confirm(restoreQuestion(prepared.getCluster(), prepared.getTo()));
+        } catch (CommandFailure declined) {
+            var unused = awaitStop(control(prepared, RolloutControl.ROLLOUT_CONTROL_ABORT), true);
+            throw declined;
+        }
+        return control(prepared, RolloutControl.ROLLOUT_CONTROL_RESUME);
+    }
+
+    private static String restoreQuestion(String cluster, String release) {
+        return "Close " + cluster + " now, and restore the backups of " + release + "?";
+    }
+
+    private Rollout control(Rollout rollout, RolloutControl control) {
+        return client.call(
+                OperatorGrpc.getControlRolloutMethod(),
+                ControlRolloutRequest.newBuilder()
+                        .setRequestId(context.requestId())
+                        .setRollout(rollout.getId())
+                        .setControl(control)
+                        .build());
     }
 
     /** Waits for a pause or an abort. If no step follows, it returns after {@link #ASK_AGAIN} at the latest. */

@@ -56,7 +56,7 @@ public final class RollbackCommand extends RecoveryCommand {
             return ExitCode.DONE;
         }
         String upgrade = advice.getUpgrade();
-        RemedyRunner runner = new RemedyRunner(context(), client, "");
+        RemedyRunner runner = runner(client, "");
         Set<Remedy> taken = new HashSet<>();
         ExitCode result = ExitCode.DONE;
         for (; !advice.getRolledBack(); advice = client.recovery(cluster)) {
@@ -86,8 +86,12 @@ public final class RollbackCommand extends RecoveryCommand {
                         cluster + " does not serve " + advice.getPreviousRelease() + " yet",
                         "see: rota recover " + cluster);
             }
-            confirm("Roll back to " + advice.getPreviousRelease() + "?");
-            result = runner.run(yes ? best : current(client, best));
+            if (asksWhenPrepared(best)) {
+                result = runner.runUnconfirmed(best);
+            } else {
+                confirm("Roll back to " + advice.getPreviousRelease() + "?");
+                result = runner.run(yes ? best : current(client, best));
+            }
             if (result != ExitCode.DONE && result != ExitCode.HELD) {
                 return result;
             }

@@ -58,6 +58,9 @@ final class TurnsView {
         }
         Set<String> canaries = new LinkedHashSet<>();
         plan.getOrderList().stream().filter(p -> p.getWhy().equals("canary")).forEach(p -> canaries.add(p.getNode()));
+        if (canaries.isEmpty()) {
+            return "before the service is closed; continue with 'rota rollouts resume'";
+        }
         return "after the " + (canaries.size() == 1 ? "canary " : "canaries ")
                 + TextWidth.printable(Abbreviations.names(List.copyOf(canaries), false))
                 + (plan.getPausesBeforeCount() > 1 ? ", in every hop" : "") + "; continue with 'rota rollouts resume'";

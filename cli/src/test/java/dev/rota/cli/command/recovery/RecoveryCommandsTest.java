@@ -12,6 +12,7 @@ import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.Obstacle;
+import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Precondition;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
@@ -195,6 +196,35 @@ class RecoveryCommandsTest {
             assertThat(rota.line("rollback chat --accept-loss").exitCode()).isEqualTo(3);
         }
         assertThat(changes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"y, 0, RESUME", "n, 3, ABORT"})
+    void aRestoreAsksWhenItIsPrepared(String answer, int exitCode, String control) {
+        Rollout.Builder prepared = in("paused").toBuilder();
+        prepared.getHoldBuilder().setCode("RESTORE_PREPARED");
+        rota.operator.recoveries(trouble(RESTORE.toBuilder().removeSteps(0).build()), DONE);
+        rota.operator.plan(Plan.newBuilder().setId("p").addPausesBefore(1).build());
+        rota.operator.rollout(prepared.build());
+        rota.operator.watchStays(prepared.build());
+        rota.operator.controlled(in(answer.equals("y") ? "succeeded" : "aborted"));
+        typing(answer);
+
+        Harness.Result result = rota.line("rollback chat --accept-loss");
+
+        assertThat(result.exitCode()).as(result.err()).isEqualTo(exitCode);
+        assertThat(rota.operator.request(CreatePlanRequest.class).getPauseWhenPrepared())
+                .isTrue();
+        assertThat(changes()).containsExactly("plan", "apply", control);
+    }
+
+    @Test
+    void aRestoreWhosePlanDoesNotPauseAsksBeforeItBegins() {
+        rota.operator.recoveries(trouble(RESTORE.toBuilder().removeSteps(0).build()));
+        typing("n");
+
+        assertThat(rota.line("rollback chat --accept-loss").exitCode()).isEqualTo(3);
+        assertThat(changes()).containsExactly("plan");
     }
 
     @Test

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Arranges nodes and phases into batches for soft and full-stop mode. */
@@ -38,7 +37,6 @@ public final class BatchLayout {
             Phase.UNDRAIN);
     private static final List<Phase> SHRINK_OUT =
             List.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE);
-    private static final List<Phase> SHRINK_STOP = List.of(Phase.DRAIN, Phase.STOP);
     private static final List<Phase> SHRINK_LAST =
             List.of(Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.START, Phase.VERIFY, Phase.UNDRAIN);
     private static final Set<Phase> INSTALLS =
@@ -96,16 +94,21 @@ public final class BatchLayout {
     /** Stop all, change all, start the last stopped first. */
     private List<Batch> stopAll(List<Topology.Wave> waves) {
         prepare();
-        boolean stopped = backsUpStopped(recipe);
+        boolean stopped = recipe.backsUpStopped();
         if (!stopped) {
             all("back up", List.of(Phase.BACKUP), true);
         }
         all("drain", List.of(Phase.DRAIN), true);
+        if (has(Phase.DRAIN) && !backupNeedsNoProduct()) {
+            backUpAgain(nodes);
+        }
         for (String node : nodes) {
             turn("stop " + node, node, List.of(Phase.STOP), !has(Phase.DRAIN) && node.equals(nodes.get(0)));
         }
         if (stopped) {
             all("back up", List.of(Phase.BACKUP), false);
+        } else if (backupNeedsNoProduct()) {
+            backUpAgain(nodes);
         }
         all("install", List.of(Phase.INSTALL), false);
         migrate(nodes.get(nodes.size() - 1));
@@ -128,7 +131,14 @@ public final class BatchLayout {
         for (String node : others) {
             turn("take out " + node, node, out, node.equals(others.get(0)));
         }
-        turn("stop " + last, last, SHRINK_STOP, others.isEmpty());
+        if (backupNeedsNoProduct()) {
+            turn("stop " + last, last, List.of(Phase.DRAIN, Phase.STOP), others.isEmpty());
+            backUpAgain(List.of(last));
+        } else {
+            List<Phase> stop =
+                    repeatsBackup() ? List.of(Phase.DRAIN, Phase.BACKUP, Phase.STOP) : List.of(Phase.DRAIN, Phase.STOP);
+            turn("stop " + last, last, stop, others.isEmpty());
+        }
         turn(kind.label() + " " + last, last, SHRINK_LAST, false);
         for (String node : others) {
             turn("bring back " + node, node, SHRINK_BACK, false);
@@ -137,11 +147,20 @@ public final class BatchLayout {
         return List.copyOf(batches);
     }
 
-    /** Whether a full stop takes its backups after all nodes have stopped. */
-    public static boolean backsUpStopped(Recipe recipe) {
-        return Optional.ofNullable(recipe.phases().get(Phase.BACKUP))
-                .map(PhaseSpec::stopped)
-                .orElse(false);
+    /** The backup that a rollback restores must be from after the last write (safety rule 43). */
+    private void backUpAgain(List<String> who) {
+        if (repeatsBackup()) {
+            some("back up again", who, List.of(Phase.BACKUP), false);
+        }
+    }
+
+    private boolean repeatsBackup() {
+        return kind == OperationKind.UPGRADE && recipe.rollback().containsKey(Phase.RESTORE);
+    }
+
+    private boolean backupNeedsNoProduct() {
+        PhaseSpec backup = recipe.phases().get(Phase.BACKUP);
+        return recipe.worksWhileStopped(Phase.BACKUP) || (backup != null && backup.stopped());
     }
 
     private void prepare() {
@@ -221,7 +240,7 @@ public final class BatchLayout {
      * files.
      */
     private boolean backsUp() {
-        return kind == OperationKind.UPGRADE || kind == OperationKind.BACKUP || !backsUpStopped(recipe);
+        return kind == OperationKind.UPGRADE || kind == OperationKind.BACKUP || !recipe.backsUpStopped();
     }
 
     private PlannedStep step(Phase phase) {

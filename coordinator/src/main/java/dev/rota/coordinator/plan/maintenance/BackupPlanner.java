@@ -39,13 +39,13 @@ public final class BackupPlanner {
         List<String> running = in.cluster().nodeNames().stream()
                 .filter(node -> !in.stopped().contains(node))
                 .toList();
-        if (running.isEmpty() || (spec.stopped() && !in.stopped().isEmpty())) {
+        if (running.isEmpty() || (in.recipe().backsUpStopped() && !in.stopped().isEmpty())) {
             return new Refused(
                     RefusalCode.VERSION_UNKNOWN,
                     "the product is not running on " + NameLists.text(in.stopped()),
                     "a backup would have to start it, so start it first");
         }
-        return spec.stopped()
+        return in.recipe().backsUpStopped()
                 ? RestartPlanner.planBackup(in, request)
                 : whileServing(in, request, spec, running, staying);
     }

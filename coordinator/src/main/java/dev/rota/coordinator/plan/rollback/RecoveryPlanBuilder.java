@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.rollback;
 
+import com.google.common.collect.Iterables;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
@@ -8,6 +9,7 @@ import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -156,7 +158,7 @@ final class RecoveryPlanBuilder {
             Optional<String> trial) {
         readAhead.addAll(hop.restored().keySet());
         List<String> unsaved = broken.stream()
-                .filter(node -> !BatchLayout.backsUpStopped(in.recipe()) && !mustBackUp(node, hop, order))
+                .filter(node -> !in.recipe().backsUpStopped() && !mustBackUp(node, hop, order))
                 .toList();
         RollbackLayout layout = new RollbackLayout(
                 in.recipe(),
@@ -172,7 +174,8 @@ final class RecoveryPlanBuilder {
                         Set.copyOf(unchecked),
                         Set.copyOf(hop.detached()),
                         loss.now(),
-                        source));
+                        source),
+                policy());
         restarted.addAll(order);
         readAhead.clear();
         if (mode == Mode.SOFT) {
@@ -229,7 +232,7 @@ final class RecoveryPlanBuilder {
     }
 
     private List<RollbackNote> saved(Set<String> restored) {
-        boolean backsUpStopped = BatchLayout.backsUpStopped(in.recipe());
+        boolean backsUpStopped = in.recipe().backsUpStopped();
         // A node that neither restores nor joins keeps its data where it is.
         List<String> stopped = broken.stream()
                 .filter(node -> !backsUpStopped && (!policy().keeps() || (canShrink() && !restored.contains(node))))
@@ -278,12 +281,23 @@ final class RecoveryPlanBuilder {
                         .anyMatch(b -> b.has(Phase.STOP) && b.lane(n.name()).isPresent()))
                 .toList();
         return PlanBuilder.of(in, request, standing::member)
-                .turns(turns)
+                .turns(pause(hops.get(0), batches, manual)
+                        .map(batch -> new Turns(turns.order(), List.of(batch)))
+                        .orElse(turns))
                 .evidence(Evidence.of(manual, in.survey().warnings(stopped)))
                 .basis(basis)
                 .build(operation, hops, batches)
                 .withWarnings(reinstalled(hops))
                 .withWarnings(withdrawn(hops));
+    }
+
+    /** The batch that closes the service, if the client wants to ask its operator then, and no manual step does. */
+    private Optional<Integer> pause(PlannedHop first, List<Plan.Batch> batches, List<ManualStep> manual) {
+        boolean takesWrites = in.observations().values().stream().anyMatch(NodeObservation::healthy);
+        boolean restores = first.rollbackOf().filter(RollbackSource::restores).isPresent();
+        int closing = Iterables.indexOf(batches, batch -> batch.has(Phase.DRAIN) || batch.has(Phase.STOP));
+        boolean asks = loss.pausesFirst() && restores && takesWrites && closing > 0;
+        return Optional.of(closing).filter(batch -> asks && manual.isEmpty());
     }
 
     private List<String> withdrawn(List<PlannedHop> hops) {

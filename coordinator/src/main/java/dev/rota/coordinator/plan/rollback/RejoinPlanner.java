@@ -271,7 +271,15 @@ public final class RejoinPlanner {
         Set<String> withoutLeave = in.recipe().worksWhileStopped(Phase.LEAVE) ? Set.of() : Set.copyOf(joining);
         RollbackLayout.LeftOut leftOut = new RollbackLayout.LeftOut(
                 Set.copyOf(in.stopped()), Set.of(), unsaved, Set.of(), withoutLeave, false, source);
-        return new RollbackLayout(in.recipe(), joining, Set.of(), Set.of(), Set.of(), builder.estimates(), leftOut)
+        return new RollbackLayout(
+                        in.recipe(),
+                        joining,
+                        Set.of(),
+                        Set.of(),
+                        Set.of(),
+                        builder.estimates(),
+                        leftOut,
+                        RestorePolicy.of(in.recipe()))
                 .rejoin();
     }
 

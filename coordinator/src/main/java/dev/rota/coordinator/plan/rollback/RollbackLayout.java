@@ -4,11 +4,12 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.On;
 import dev.rota.contract.Recipe.PhaseSpec;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
+import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.plan.Topology;
-import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.layout.CompensationBatch;
 import dev.rota.coordinator.plan.layout.Estimates;
 import dev.rota.coordinator.plan.layout.StartOrder;
@@ -18,6 +19,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Lays out the batches of a rollback, using the recipe's rollback actions for phases that change a node. */
 final class RollbackLayout {
@@ -40,6 +42,8 @@ final class RollbackLayout {
             List.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.MIGRATE, Phase.INSTALL, Phase.RESTORE);
     private static final List<Phase> LAST =
             List.of(Phase.MIGRATE, Phase.INSTALL, Phase.RESTORE, Phase.START, Phase.VERIFY, Phase.UNDRAIN);
+    private static final List<Phase> DETACH = List.of(Phase.LEAVE, Phase.STOP);
+    private static final List<Phase> RETURN = List.of(Phase.MIGRATE, Phase.INSTALL, Phase.RESTORE);
     private static final List<Phase> IN = List.of(Phase.START, Phase.JOIN, Phase.VERIFY, Phase.UNDRAIN);
 
     private final Recipe recipe;
@@ -49,6 +53,7 @@ final class RollbackLayout {
     private final Set<String> reverted;
     private final Estimates estimates;
     private final LeftOut leftOut;
+    private final RestorePolicy policy;
     private final List<Batch> batches = new ArrayList<>();
     /** The node that had the trial rollback. It serves afterwards, regardless of its earlier state. */
     private String tried = "";
@@ -118,7 +123,9 @@ final class RollbackLayout {
             Set<String> reading,
             Set<String> reverted,
             Estimates estimates,
-            LeftOut leftOut) {
+            LeftOut leftOut,
+            RestorePolicy policy) {
+        this.policy = policy;
         this.recipe = recipe;
         this.nodes = List.copyOf(nodes);
         this.restored = Set.copyOf(restored);
@@ -142,15 +149,21 @@ final class RollbackLayout {
     /** Stops all nodes, rolls them back and starts the last stopped one first. A quorum product starts all nodes together. */
     List<Batch> stopAll(Optional<String> trial, List<Topology.Wave> waves) {
         prepare();
-        boolean stopped = BatchLayout.backsUpStopped(recipe);
-        if (!stopped) {
-            all("back up", List.of(Phase.BACKUP), true);
-        }
-        trial.ifPresent(this::trial);
-        all("drain", List.of(Phase.DRAIN), true);
-        boolean drained = nodes.stream().anyMatch(n -> wanted(n, Phase.DRAIN));
-        for (String node : nodes) {
-            turn("stop " + node, node, List.of(Phase.STOP), !drained && node.equals(nodes.get(0)));
+        boolean stopped = recipe.backsUpStopped();
+        if (restored.isEmpty()) {
+            if (!stopped) {
+                all("back up", List.of(Phase.BACKUP), true);
+            }
+            trial.ifPresent(this::trial);
+            all("drain", List.of(Phase.DRAIN), true);
+            for (String node : nodes) {
+                turn("stop " + node, node, List.of(Phase.STOP), !drains() && node.equals(nodes.get(0)));
+            }
+        } else {
+            close();
+            // A drain may leave a node open, as without a load balancer, and the order of the stops is irrelevant to a
+            // restore.
+            all("stop " + NameLists.text(nodes), List.of(Phase.STOP), !drains());
         }
         if (stopped) {
             all("back up", List.of(Phase.BACKUP), false);
@@ -170,25 +183,63 @@ final class RollbackLayout {
         String last = nodes.get(nodes.size() - 1);
         List<String> others = nodes.subList(0, nodes.size() - 1);
         prepare();
-        all("back up", List.of(Phase.BACKUP), true);
-        trial.ifPresent(this::trial);
-        for (String node : others) {
-            turn("take out " + node, node, OUT, node.equals(others.get(0)));
+        if (restored.isEmpty()) {
+            all("back up", List.of(Phase.BACKUP), true);
+            trial.ifPresent(this::trial);
+            for (String node : others) {
+                turn("take out " + node, node, OUT, node.equals(others.get(0)));
+            }
+            turn("stop " + last, last, List.of(Phase.DRAIN, Phase.STOP), others.isEmpty());
+        } else {
+            close();
+            for (String node : others) {
+                List<Phase> out = installsLater(node) ? DETACH : concat(DETACH, RETURN);
+                turn("take out " + node, node, out, !drains() && node.equals(others.get(0)));
+            }
+            turn("stop " + last, last, List.of(Phase.STOP), !drains() && others.isEmpty());
         }
-        turn("stop " + last, last, List.of(Phase.DRAIN, Phase.STOP), others.isEmpty());
         turn((leftOut.source() == Source.INSTALLED ? "restore " : "roll back ") + last, last, LAST, false);
         for (String node : others) {
-            turn("bring back " + node, node, IN, false);
+            turn("bring back " + node, node, installsLater(node) ? concat(RETURN, IN) : IN, false);
         }
         undo();
         all("clean up", List.of(Phase.CLEANUP), true);
         return List.copyOf(batches);
     }
 
+    /**
+     * Closes all nodes at once, because a restore discards every write that they still take (safety rule 43). The backup waits for that only
+     * if nothing else keeps the replaced data.
+     */
+    private void close() {
+        boolean backsUpRunning = !recipe.backsUpStopped();
+        boolean afterDrain = policy.backsUp() && drains();
+        if (backsUpRunning && !afterDrain) {
+            all("back up", List.of(Phase.BACKUP), true);
+        }
+        all("drain", List.of(Phase.DRAIN), true);
+        if (backsUpRunning && afterDrain) {
+            all("back up", List.of(Phase.BACKUP), false);
+        }
+    }
+
+    private boolean drains() {
+        return nodes.stream().anyMatch(node -> wanted(node, Phase.DRAIN));
+    }
+
+    /** While the service is closed, a node that only joins the restored one has time to wait. */
+    private boolean installsLater(String node) {
+        return !restored.isEmpty() && !restored.contains(node);
+    }
+
+    private static List<Phase> concat(List<Phase> first, List<Phase> then) {
+        return Stream.concat(first.stream(), then.stream()).toList();
+    }
+
     /** Takes all nodes out before the first one joins, because a product may refuse a join while it lists a member that is away. */
     List<Batch> rejoin() {
         all("prepare", List.of(Phase.STAGE), true);
-        boolean afterStop = BatchLayout.backsUpStopped(recipe);
+        boolean afterStop = recipe.backsUpStopped();
         if (!afterStop) {
             all("back up", List.of(Phase.BACKUP), true);
         }

@@ -177,14 +177,19 @@ public final class RollbackPlanner {
         for (int i = past.hops().size() - 1; i >= 0; i--) {
             RolloutSummary.Done done = past.hops().get(i);
             Reversibility way = past.verdict(done, Scope.CHANGED_NODES).reversibility();
-            Leg before = legs.isEmpty() ? null : legs.get(legs.size() - 1);
-            if (before != null && before.way() == Reversibility.WITH_RESTORE && way == Reversibility.WITH_RESTORE) {
-                legs.set(legs.size() - 1, new Leg(joined(done, before.done()), way, before.newest()));
-            } else {
-                legs.add(new Leg(done, way, done));
+            Leg leg = new Leg(done, way, done);
+            // The restore would discard what clients write while the later hops are rolled back.
+            while (way == Reversibility.WITH_RESTORE && !legs.isEmpty() && hasChanged(legs.get(legs.size() - 1))) {
+                Leg later = legs.remove(legs.size() - 1);
+                leg = new Leg(joined(leg.done(), later.done()), way, later.newest());
             }
+            legs.add(leg);
         }
         return legs;
+    }
+
+    private static boolean hasChanged(Leg leg) {
+        return leg.way() == Reversibility.WITH_RESTORE || !leg.done().changed().isEmpty();
     }
 
     private static RolloutSummary.Done joined(RolloutSummary.Done first, RolloutSummary.Done last) {
@@ -486,7 +491,10 @@ public final class RollbackPlanner {
         boolean keepsData = source.restored().isEmpty();
         // The recipe's check expects the new release, in service.
         List<String> unchecked = planned.isEmpty()
-                ? Stream.concat(running(hop.from()).stream().map(Inventory.Node::name), past.drained().stream())
+                ? in.cluster().nodes().stream()
+                        .filter(n -> !standing.version(n).equals(hop.to())
+                                || past.drained().contains(n.name()))
+                        .map(Inventory.Node::name)
                         .toList()
                 : List.of();
         boolean othersKeepNewRelease = running(hop.to()).stream().anyMatch(n -> !order.contains(n.name()));

@@ -91,6 +91,7 @@ final class RollbackNotes {
         u.wholeHop(recipe, hop, planned, wholeHop);
         if (wholeHop.reversibility() == Reversibility.WITH_RESTORE) {
             u.earlyReturn(batches);
+            u.earlyBackup(hop, mode, batches);
         }
         if (recipe.phases().containsKey(Phase.FINALIZE)) {
             u.cannot("finalize is the point of no return: once it has begun, " + hop.from() + " cannot run again");
@@ -137,6 +138,17 @@ final class RollbackNotes {
                                                 .map(Plan.Lane::node)
                                                 .toList()) + (watch.lanes().size() == 1 ? " is" : " are")
                                         + " watched, so a rollback after that loses their writes; --watch-drained keeps them out until the watch has passed"));
+    }
+
+    /** A recipe without a drain, whose backup needs the running product, offers no moment after the last write. */
+    private void earlyBackup(Hop hop, Mode mode, List<Batch> batches) {
+        boolean afterLastWrite = batches.stream()
+                .dropWhile(batch -> !batch.has(Phase.DRAIN) && !batch.has(Phase.STOP))
+                .anyMatch(batch -> batch.has(Phase.BACKUP));
+        if (mode == Mode.FULL_STOP && !afterLastWrite) {
+            cannot("the backup lacks what " + hop.from()
+                    + " takes until its stop; give the recipe a drain, or its backup 'stopped: true'");
+        }
     }
 
     private void turn(Hop hop, Mode mode, Verdict verdict) {

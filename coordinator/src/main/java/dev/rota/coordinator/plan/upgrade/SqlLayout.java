@@ -8,7 +8,6 @@ import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.SqlStep;
-import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.mode.HopNotes;
 import dev.rota.coordinator.plan.mode.SqlSchedule;
 import dev.rota.coordinator.plan.mode.SqlSchedule.Item;
@@ -73,7 +72,7 @@ final class SqlLayout {
         if (mode == Mode.SOFT) {
             return slot == Slot.BEFORE ? slot : Slot.AFTER;
         }
-        return slot == Slot.BEFORE && BatchLayout.backsUpStopped(recipe) ? Slot.WITHOUT_OLD_NODES : slot;
+        return slot == Slot.BEFORE && recipe.backsUpStopped() ? Slot.WITHOUT_OLD_NODES : slot;
     }
 
     private void insert(Slot slot, List<Item> due) {

@@ -25,7 +25,9 @@ public record CanaryPause(Instant since, List<String> canaries) {
 
     /** The current pause, if the plan caused it and not an operator. */
     public static Optional<CanaryPause> of(RolloutState s) {
-        return s.status() instanceof RolloutStatus.Paused p && p.by().equals(RolloutStatus.Paused.BY_PLAN)
+        return s.status() instanceof RolloutStatus.Paused p
+                        && p.planned()
+                        && !s.plan().operation().recovers()
                 ? Optional.of(new CanaryPause(p.at(), s.plan().turns().canaries(hop(s).firstBatch(), s.batch())))
                 : Optional.empty();
     }

@@ -11,6 +11,7 @@ import dev.rota.coordinator.rollout.state.RolloutStatus.WaitingForCalendar;
 import dev.rota.coordinator.rollout.state.Transition;
 import dev.rota.coordinator.rollout.state.Transition.Accepted;
 import dev.rota.coordinator.rollout.state.Transition.Rejected;
+import dev.rota.coordinator.rollout.turn.FinalBackup;
 import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.rollout.turn.Waits;
 import java.time.Duration;
@@ -55,7 +56,7 @@ public final class Engine {
             return new Accepted(shifted.equals(state) ? state : shifted.nextRevision());
         }
         // The safety rules do not count a step that never reached an agent.
-        RolloutState base = event instanceof Event.Rechecked e ? OutsideChanges.withdrawn(state, e) : state;
+        RolloutState base = OutsideChanges.withdrawn(state, event);
         Transition handled = event.accept(new Handlers(WindowCloseRules.noticed(base, event.at())));
         if (!(handled instanceof Accepted accepted)) {
             return handled;
@@ -153,6 +154,11 @@ public final class Engine {
             RolloutState s =
                     state.with(state.monitoring().without(e.recovered())).counted(e.census());
             return new Accepted(e.problems().isEmpty() ? s : FailureHandler.hold(s, OutsideChanges.hold(s, e)));
+        }
+
+        @Override
+        public Transition servedAgain(Event.ServedAgain e) {
+            return new Accepted(FinalBackup.of(state).map(FinalBackup::outdated).orElse(state));
         }
 
         @Override

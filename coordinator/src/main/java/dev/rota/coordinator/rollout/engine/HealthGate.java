@@ -12,6 +12,7 @@ import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.FailureDomains;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.domain.plan.Safeguards;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.rollout.cluster.ExternalCheckGate;
@@ -238,9 +239,14 @@ final class HealthGate {
                 && members.size() > 1) {
             add(HoldCode.NO_PEER, "no other member serves, so " + node + " holds the only copy of the data");
         }
-        othersServe(unasked);
+        // Before a restore, the others are drained, which may fail their health checks, and their data is about to be
+        // replaced.
+        boolean restores = hop.rollbackOf().filter(RollbackSource::restores).isPresent();
+        othersServe(restores ? state.facts().outOfService() : unasked);
         membersAgree(gone || !healthy(node), unasked, membersOf(unasked));
-        replicasAlike(gone);
+        if (!restores) {
+            replicasAlike(gone);
+        }
     }
 
     /** Whether an earlier attempt made the node leave although its result never arrived, so that no other member lists it. */

@@ -1,11 +1,13 @@
 package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,7 +30,20 @@ final class PeerSelector {
     static Optional<String> choose(RolloutState state, String node, Plan.PlannedStep step, int attempt) {
         List<String> alike = step.back() ? others(state, node) : upgraded(state, node);
         List<String> all = step.phase() == Phase.JOIN && !alike.isEmpty() ? alike : candidates(state, node);
+        if (all.isEmpty() && step.phase() == Phase.LEAVE && state.hop().mode() == Mode.FULL_STOP) {
+            all = drainedMembers(state, node);
+        }
         return all.isEmpty() ? Optional.empty() : Optional.of(all.get((attempt - 1) % all.size()));
+    }
+
+    /** A rollback that restores closes all nodes before the first one leaves. */
+    private static List<String> drainedMembers(RolloutState state, String node) {
+        NodeGroup group = state.plan().groupOf(node);
+        return state.facts().outOfService().stream()
+                .filter(n -> group.has(n) || group.single())
+                .filter(n -> !n.equals(node) && state.facts().member(n))
+                .sorted(Comparator.comparing(n -> mayBeDown(state, n)))
+                .toList();
     }
 
     private static List<String> upgraded(RolloutState state, String node) {

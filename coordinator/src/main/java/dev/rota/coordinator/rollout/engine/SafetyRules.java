@@ -22,6 +22,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.Skip;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.FinalBackup;
 import dev.rota.coordinator.rollout.turn.OldRelease;
 import java.util.ArrayList;
 import java.util.List;
@@ -342,7 +343,11 @@ public final class SafetyRules {
         boolean waited = before.status().waitsSince().isPresent() && !(before.status() instanceof RolloutStatus.Held);
         boolean back = IntStream.range(after.batch(), before.batch())
                 .anyMatch(i -> !waited || !PlanSegment.leads(after.plan(), i));
-        if (back || after.history().size() < before.history().size()) {
+        boolean repeatsFinalBackup = FinalBackup.of(after)
+                .filter(backup -> backup.batch() == after.batch() && backup.canBeRepeated())
+                .isPresent();
+        if ((back && !repeatsFinalBackup)
+                || after.history().size() < before.history().size()) {
             return broken(15, after, "the rollout would return to an earlier point");
         }
         for (Map.Entry<String, NodeRollback> e : before.rollbacks().entrySet()) {
@@ -369,8 +374,9 @@ public final class SafetyRules {
                     after.rollbacks().containsKey(n) && !before.rollbacks().containsKey(n);
             boolean traded = after.amendments().size() > before.amendments().size()
                     && before.lane(n).isEmpty();
-            boolean restarted =
-                    traded || (waited && !before.facts().outOfService().contains(n));
+            boolean restarted = traded
+                    || repeatsFinalBackup
+                    || (waited && !before.facts().outOfService().contains(n));
             if (sameBatch
                     && !turned
                     && !restarted

@@ -17,6 +17,7 @@ import dev.rota.coordinator.rollout.state.NodeRollback;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.rollout.turn.FinalBackup;
 import dev.rota.coordinator.rollout.turn.OldRelease;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.rollout.turn.TurnGates;
@@ -68,6 +69,16 @@ final class StepScheduler {
             Optional<RolloutStatus.WaitingForCalendar> bar = CalendarGate.batchObstacle(s, onward, now);
             if (bar.isPresent()) {
                 s = CalendarGate.wait(s, bar.get(), now);
+                continue;
+            }
+            Optional<FinalBackup> outdated = FinalBackup.of(s).filter(FinalBackup::isDue);
+            if (outdated.isPresent() && !turnsBack) {
+                if (s.nodes().values().stream().anyMatch(NodeState.Working.class::isInstance)) {
+                    return s;
+                } else if (!outdated.get().canBeRepeated()) {
+                    return BackupFreshness.hold(s, now);
+                }
+                s = outdated.get().repeated();
                 continue;
             }
             boolean nothingToTurnBack = turnsBack && s.rollbacks().isEmpty();

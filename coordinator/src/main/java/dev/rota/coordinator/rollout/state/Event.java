@@ -38,6 +38,8 @@ public sealed interface Event {
 
         R rechecked(Rechecked event);
 
+        R servedAgain(ServedAgain event);
+
         R timePassed(TimePassed event);
 
         R controlled(Controlled event);
@@ -108,6 +110,22 @@ public sealed interface Event {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.admitted(this);
+        }
+    }
+
+    /**
+     * The old release has served after the backup that a full stop took when all nodes had stopped.
+     *
+     * @param undispatched the nodes whose current step no agent has received
+     */
+    record ServedAgain(List<String> undispatched, Instant at) implements Event {
+        public ServedAgain {
+            undispatched = List.copyOf(undispatched);
+        }
+
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.servedAgain(this);
         }
     }
 

@@ -64,6 +64,10 @@ public sealed interface RolloutStatus {
         /** The value of {@code by} for a planned pause. */
         public static final String BY_PLAN = "the plan";
 
+        public boolean planned() {
+            return by.equals(BY_PLAN);
+        }
+
         @Override
         public String label() {
             return "paused";

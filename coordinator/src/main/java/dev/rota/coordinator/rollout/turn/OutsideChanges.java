@@ -136,12 +136,23 @@ public final class OutsideChanges {
                 .anyMatch(c -> !(c instanceof Condition.MemberListed || c instanceof Condition.VersionRuns));
     }
 
-    /** Withdraws the step that the event blocks. No agent has received it, so it counts as never started. */
-    public static RolloutState withdrawn(RolloutState state, Event.Rechecked e) {
-        String node = e.node();
-        if (e.problems().isEmpty()) {
-            return state;
-        } else if (state.node(node) instanceof NodeState.Gating g) {
+    /** Withdraws the steps that the event blocks. No agent has received them, so they count as never started. */
+    public static RolloutState withdrawn(RolloutState state, Event event) {
+        if (event instanceof Event.Rechecked e && !e.problems().isEmpty()) {
+            return withdrawn(state, e.node());
+        }
+        RolloutState s = state;
+        if (event instanceof Event.ServedAgain e) {
+            for (String node : e.undispatched()) {
+                s = withdrawn(s, node)
+                        .with(node, new NodeState.Ready(s.node(node).step()));
+            }
+        }
+        return s;
+    }
+
+    private static RolloutState withdrawn(RolloutState state, String node) {
+        if (state.node(node) instanceof NodeState.Gating g) {
             return state.with(node, g.stuck());
         }
         NodeState.Working w = (NodeState.Working) state.node(node);

@@ -13,7 +13,7 @@ import java.util.Set;
 public final class ReplacedWrites {
     private ReplacedWrites() {}
 
-    /** Whether a person has agreed to lose them, or no client has made any. */
+    /** Whether a person has agreed to lose them. Programs of the host can write to a release that is closed to clients. */
     public static boolean mayExpire(RolloutState s, String node) {
         NodeRollback ofTurn = s.rollbacks().get(node);
         if (ofTurn == null) {
@@ -23,9 +23,8 @@ public final class ReplacedWrites {
         // Other operations have defaults that roll back.
         return s.plan().operation() instanceof Operation.Upgrade
                 && switch (s.plan().options().failure().then()) {
-                    case HOLD -> false;
+                    case HOLD, ROLLBACK_LOSSLESS -> false;
                     case ROLLBACK_NODE, ROLLBACK_ALL -> ofTurn.by().equals(RolloutStatus.RolledBack.BY_POLICY);
-                    case ROLLBACK_LOSSLESS -> !s.begun(node, Phase.START) || ClientAccess.keptAway(s, node);
                 };
     }
 

@@ -11,6 +11,7 @@ import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.rollout.cluster.FinishedNodes;
 import dev.rota.coordinator.rollout.state.GateProblem;
 import dev.rota.coordinator.rollout.state.GatePurpose;
@@ -124,11 +125,21 @@ public final class SmokeEvaluation {
                 failed = false;
             }
         }
-        return failed;
+        return failed || leftEarlier(s, node);
+    }
+
+    /** Whether an aborted rollout took the node out, and nobody has agreed that its data is replaced. */
+    private static boolean leftEarlier(RolloutState s, String node) {
+        boolean restores = s.hop().rollbackOf().filter(RollbackSource::restores).isPresent();
+        return s.hop().detached().contains(node) && !restores && !s.plan().rejoins();
     }
 
     /** Evaluates the nodes that this one could join. It has problems only if all of them have begun to fail, as they do without their data. */
-    public static SmokeEvaluation ofPeers(RolloutState s, String node, Map<String, NodeObservation> view) {
+    public static SmokeEvaluation ofPeers(RolloutState state, String node, Map<String, NodeObservation> view) {
+        // The baseline excuses nothing if it was taken after the node had left.
+        RolloutState s = leftEarlier(state, node)
+                ? state.with(state.monitoring().without(state.monitoring().known()))
+                : state;
         List<NodeObservation> peers = s.plan().groupOf(node).nodes().stream()
                 .filter(peer -> !peer.equals(node) && s.facts().serving(peer))
                 .flatMap(peer -> Optional.ofNullable(view.get(peer)).stream())

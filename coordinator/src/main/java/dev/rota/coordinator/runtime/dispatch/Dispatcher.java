@@ -597,6 +597,11 @@ public final class Dispatcher {
                 && recipes.apply(plan).filter(Compose::supports).isPresent()) {
             v.put(ImageNames.RETURNS, "yes");
         }
+        boolean afterFullStop = hop.mode() == Mode.FULL_STOP
+                && rollout.facts().down().contains(step.key().node());
+        if (step.key().phase() == Phase.BACKUP && afterFullStop) {
+            v.put(Values.HOP_BACKUP, Values.STOPPED_BACKUP);
+        }
         v.put(Values.ROLLOUT_ID, rollout.id());
         v.put(Values.HOP_ID, hopId(rollout) + (step.back() ? ".back" : ""));
         return v;

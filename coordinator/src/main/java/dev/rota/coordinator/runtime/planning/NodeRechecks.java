@@ -18,6 +18,7 @@ import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.turn.CensusBaselines;
 import dev.rota.coordinator.rollout.turn.ExpectedNode;
+import dev.rota.coordinator.rollout.turn.FinalBackup;
 import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -29,6 +30,7 @@ import dev.rota.coordinator.runtime.loop.RolloutProposer;
 import dev.rota.wire.agent.v1.Observe;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -247,6 +249,13 @@ public final class NodeRechecks implements StepAdmission {
             return false;
         }
 
+        if (servedAgain(r, round.view.values())) {
+            List<String> undispatched = r.batchNodes()
+                    .filter(n -> r.node(n) instanceof NodeState.Working && !inProgress.test(n))
+                    .toList();
+            changes.propose(r.id(), new Event.ServedAgain(undispatched, clock.now()));
+            return false;
+        }
         List<GateProblem> problems = round.blockingChanges(r, node, phase);
         if (problems.isEmpty()) {
             problems = silent(mustAnswer(r, node, phase, round), round.view);
@@ -266,6 +275,32 @@ public final class NodeRechecks implements StepAdmission {
         // The step is admitted once the findings are in the journal, unless they hold the rollout.
         changes.propose(r.id(), new Event.Rechecked(node, problems, recovered, census, clock.now()));
         return false;
+    }
+
+    /** Records it if the old release serves while a full stop waits. An operator may stop it again before the next survey. */
+    public void tick() {
+        for (RolloutState r : replica.state().rollouts().values()) {
+            boolean waits = replica.leader() && r.status().waitsSince().isPresent();
+            if (waits && servedAgain(r, reports(r))) {
+                changes.propose(r.id(), new Event.ServedAgain(List.of(), clock.now()));
+            }
+        }
+    }
+
+    private List<NodeObservation> reports(RolloutState r) {
+        return r.nodes().keySet().stream()
+                .flatMap(node -> agents.node(node).observation().stream())
+                .toList();
+    }
+
+    /** Without health conditions, a version query that reads the disk looks like a serving product. */
+    private boolean servedAgain(RolloutState r, Collection<NodeObservation> seen) {
+        return FinalBackup.of(r)
+                        .filter(backup -> seen.stream().anyMatch(backup::isOutdatedBy))
+                        .isPresent()
+                && fit(r.plan())
+                        .filter(known -> !known.recipe().health().isEmpty())
+                        .isPresent();
     }
 
     /** How much a survey asks. */

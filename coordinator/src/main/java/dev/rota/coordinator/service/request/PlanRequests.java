@@ -112,7 +112,7 @@ public final class PlanRequests {
         SortedMap<String, String> assume = assumptions(q.getAssumeMap());
         String override = reason(q.getOverrideNotes(), "overriding the notes");
         String again = reason(q.getAgain(), "retrying a version that was rolled back");
-        DataLossPolicy loss = new DataLossPolicy(q.getAcceptLoss(), q.getNoBackup());
+        DataLossPolicy loss = new DataLossPolicy(q.getAcceptLoss(), q.getNoBackup(), q.getPauseWhenPrepared());
         return switch (kinds.get(0)) {
             case UPGRADE ->
                 new OperationRequest.Upgrade(version(q.getTo()), q.getAllowDowngrade(), assume, override, again);

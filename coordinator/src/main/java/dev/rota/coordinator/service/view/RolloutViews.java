@@ -130,6 +130,13 @@ public final class RolloutViews {
                         .addAllEvidence(pause.evidence(s))
                         .setSince(TimeCodec.timestamp(pause.since()))
                         .addAllAnswers(answers(WaitExplanation.answers(s)))));
+        if (s.status() instanceof RolloutStatus.Paused paused && WaitExplanation.isPrepared(s)) {
+            b.setHold(Hold.newBuilder()
+                    .setCode(DiagnosticCode.RESTORE_PREPARED.name())
+                    .setSentence(WaitExplanation.PREPARED)
+                    .setSince(TimeCodec.timestamp(paused.at()))
+                    .addAllAnswers(answers(WaitExplanation.answers(s))));
+        }
         if (b.hasHold() && RestoreCheck.conflict(s, agents::node).isPresent()) {
             WaitExplanation why = RestoreCheck.explain(
                     WaitExplanation.explain(s, n -> agents.node(n).connected(), now), s, agents::node);

@@ -54,6 +54,21 @@ class AccidentsTest {
     }
 
     @Test
+    void aRollbackAfterAnAbortDoesNotJoinAnEmptiedPeer() {
+        String aborted =
+                "fail join FAILS_BEFORE_EFFECT; up; settle; wipe n2; rota rollouts abort shop; settle; sleep 20";
+        after("join two-nodes restore", aborted + "; rota recover shop --choose downgrade; settle", s -> {
+            assertThat(s.output("rota why shop")).contains("n1 would get the data of nodes that may have lost it");
+
+            Shop shop = s.world().shop();
+            Store saved = shop.server("n1").orElseThrow().backups.get(0).data().orElseThrow();
+            shop.server("n2").orElseThrow().store.replaceWith(saved);
+            s.run("rota rollouts retry shop", "settle");
+            assertThat(shop.allServe()).isTrue();
+        });
+    }
+
+    @Test
     void theSimulationNoticesAJoinOfAnEmptiedPeer() {
         String[] lines = {
             "fail join FAILS_BEFORE_EFFECT",

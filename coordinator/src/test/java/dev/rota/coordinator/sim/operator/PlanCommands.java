@@ -128,6 +128,7 @@ final class PlanCommands {
                 .setRollbackOf(a.value("--rollback-of"))
                 .setFromBackups(a.has("--from-backups"))
                 .setAcceptLoss(a.has("--accept-loss"))
+                .setPauseWhenPrepared(a.has("--pause-when-prepared"))
                 .setNoBackup(a.has("--no-backup"))
                 .setRestart(a.at(1).equals("restart"))
                 .setBackup(a.at(1).equals("backup"));

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.sim.operator;
 
 import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.recovery.RemedyText;
@@ -152,17 +153,26 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
     /** Runs the steps, and waits for each. */
     void run(Remedy remedy) throws Refusal {
         world.shop().oldestLossMs = Long.MAX_VALUE;
+        // Every other remedy is taken on a terminal, which asks when a restore is prepared.
+        String asking = world.committed().rolloutOrder().size() % 2 == 1 ? " --pause-when-prepared" : "";
         for (RemedyStep step : remedy.getStepsList()) {
             if (step.hasFollow()) {
                 world.sleep(5_000);
             } else {
                 Commands.Output output = commands.run(step.getCommand()
-                        + (step.hasPlan() ? " --apply" : step.getPrepare().getAfterAbort() ? " --after-abort" : ""));
+                        + (step.hasPlan()
+                                ? " --apply" + asking
+                                : step.getPrepare().getAfterAbort() ? " --after-abort" : ""));
                 if (output.refused() && !(step.hasFinalize() && output.text().contains("APPROVAL_REQUIRED"))) {
                     throw new Refusal(Refusal.Kind.REFUSED, output.text());
                 }
             }
             world.settle();
+            if (step.hasPlan()
+                    && world.active().filter(WaitExplanation::isPrepared).isPresent()) {
+                commands.run("rota rollouts resume " + ShopRecipe.NAME);
+                world.settle();
+            }
         }
         long lostMs = world.shop().oldestLossMs;
         if (lostMs != Long.MAX_VALUE

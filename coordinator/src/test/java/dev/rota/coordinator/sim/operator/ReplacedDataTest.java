@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Replaced data expires only if a person has agreed to lose it, or no client has written to it. */
+/** Replaced data expires only if a person has agreed to lose it. */
 class ReplacedDataTest {
     private static final String UNASKED =
             "fail start FAILS_AFTER_EFFECT; up; settle; rota rollouts rollback shop; settle";
@@ -24,12 +24,19 @@ class ReplacedDataTest {
     @CsvSource(delimiter = '|', textBlock = """
             restore                                  | fail start FAILS_AFTER_EFFECT; up --on-failure rollback-node; settle
             restore full-stop                        | up; settle; rota rollback shop --accept-loss; settle
-            compose full-stop stopped-backup restore | fail start FAILS_AFTER_EFFECT; up; settle
             """)
-    void anAgreedOrEmptyLossExpiresAndIsNoProblem(String traits, String lines) {
+    void anAgreedLossExpiresAndIsNoProblem(String traits, String lines) {
         after(traits, lines, s -> {
             assertThat(copies(s)).isNotEmpty().allMatch(Backup::getExpires).allMatch(Backup::getComplete);
             assertThat(s.output("rota doctor")).doesNotContain("discard-data");
+        });
+    }
+
+    @Test
+    void theDefaultRollbackOfAComposeReleaseIsNoAgreement() {
+        after("compose full-stop stopped-backup restore", "fail start FAILS_AFTER_EFFECT; up; settle", s -> {
+            assertThat(copies(s)).singleElement().matches(copy -> !copy.getExpires());
+            assertThat(s.output("rota doctor")).contains("discard-data");
         });
     }
 

@@ -186,13 +186,17 @@ final class Shop {
         takeLostWrites();
     }
 
-    /** Counts the acknowledged writes that no node has any more, and gives them up. */
-    int takeLostWrites() {
+    int nextWrite() {
+        return writes;
+    }
+
+    /** Finds the acknowledged writes that no node has any more, and gives them up. */
+    BitSet takeLostWrites() {
         BitSet lost = (BitSet) acknowledged.clone();
         servers.values().forEach(s -> lost.andNot(s.store.writes));
         acknowledged.andNot(lost);
         lost.stream().limit(1).forEach(write -> oldestLossMs = Math.min(oldestLossMs, writtenMs.get(write)));
-        return lost.cardinality();
+        return lost;
     }
 
     /** The rule that starting the installed release would break. */

@@ -25,6 +25,8 @@ final class ShopSteps {
     /** The agents' setting {@code backups.keep}. The smallest value makes every clean-up count. */
     private static final int KEEP_BACKUPS = 1;
 
+    final WriteOracle writes;
+
     private final Shop shop;
     private final Set<StepKey> reverted = new HashSet<>();
     private final Predicate<String> fullStop;
@@ -46,6 +48,7 @@ final class ShopSteps {
     /** The predicates take the id of a rollout: whether it is in a full stop, and whether the operator gave {@code --accept-loss}. */
     ShopSteps(Shop shop, Predicate<String> fullStop, Predicate<String> lossAccepted) {
         this.shop = shop;
+        this.writes = new WriteOracle(shop);
         this.fullStop = fullStop;
         this.lossAccepted = lossAccepted;
     }
@@ -94,10 +97,7 @@ final class ShopSteps {
         if (error.isEmpty() && order.getPruneBackups()) {
             step.cleanUp();
         }
-        int lost = shop.takeLostWrites();
-        if (lost > 0 && !lossAccepted.test(step.rollout)) {
-            throw new Breach("acknowledged writes are lost without --accept-loss", lost + " by " + step);
-        }
+        writes.check(step.rollout, lossAccepted.test(step.rollout), step.restores(), step.toString());
         return error;
     }
 
@@ -123,7 +123,8 @@ final class ShopSteps {
             return result;
         }
         Step step = new Step(order);
-        if (step.phase == Phase.START && shop.has(Trait.COMPOSE) && step.server.drained) {
+        boolean countsAsClosed = step.server.drained || writes.plant == WriteOracle.Plant.OPEN_BEFORE_CHECKS;
+        if (step.phase == Phase.START && shop.has(Trait.COMPOSE) && countsAsClosed) {
             return result.toBuilder().putFacts(ClientFacts.CLOSED, "yes").build();
         }
         if (result.getOutcome() != StepOutcome.STEP_OUTCOME_DONE) {
@@ -170,6 +171,7 @@ final class ShopSteps {
         begun.keySet().removeIf(key -> key.phase() == Phase.STAGE);
         unfinalized = 0;
         lastUpgrade = "";
+        writes.forget();
     }
 
     /** The operator has used {@code --no-backup}. */
@@ -211,20 +213,38 @@ final class ShopSteps {
             return !order.getBack() && to > from;
         }
 
+        /** Whether its hop restores backups. */
+        boolean restores() {
+            return !order.getValuesOrDefault(Values.HOP_RESTORE, "").isEmpty();
+        }
+
         /** Whether the release that it installs starts closed to clients. */
         boolean closes() {
             return phase == Phase.INSTALL && shop.has(Trait.COMPOSE) && !shop.has(Trait.STARTS_OPEN) && upgrades();
         }
 
         String perform() {
+            if (phase == Phase.LEAVE || phase == Phase.STOP) {
+                writes.takesNodeDown(rollout);
+                server.drained |= restores() && writes.plant == WriteOracle.Plant.CLOSES_NODE_BY_NODE;
+            } else if (phase == Phase.START && upgrades()) {
+                writes.newReleaseStarts(hop());
+            }
             switch (phase) {
                 case BACKUP -> {
                     if (shop.has(Trait.OVERWRITES) && !shop.has(Trait.STOPPED_BACKUP) && !server.runs()) {
                         return "the product does not run";
                     }
+                    if (order.getValuesOrDefault(Values.HOP_BACKUP, "").equals(Values.STOPPED_BACKUP)) {
+                        stop();
+                    }
                     backUp();
                 }
-                case DRAIN -> shop.drain(server);
+                case DRAIN -> {
+                    if (!restores() || writes.plant != WriteOracle.Plant.CLOSES_NODE_BY_NODE) {
+                        shop.drain(server);
+                    }
+                }
                 case VERIFY -> server.drained &= !shop.has(Trait.COMPOSE);
                 case UNDRAIN -> server.drained = false;
                 case LEAVE -> {
@@ -315,13 +335,15 @@ final class ShopSteps {
         private void backUp() {
             boolean dumps = !shop.has(Trait.SHARED)
                     || !order.getValuesOrDefault(Values.BACKUP_SHARED, "").isEmpty();
+            Optional<Store> data = backup().filter(earlier -> writes.plant == WriteOracle.Plant.NO_FINAL_BACKUP)
+                    .map(Server.Backup::data)
+                    .orElseGet(() -> dumps ? Optional.of(server.store.copy()) : Optional.empty());
+            Server.Backup made = new Server.Backup(rollout, hop(), "%064x".formatted(++backups), from, data);
             server.backups.removeIf(b -> b.hop().equals(hop()));
-            server.backups.add(new Server.Backup(
-                    rollout,
-                    hop(),
-                    "%064x".formatted(++backups),
-                    from,
-                    dumps ? Optional.of(server.store.copy()) : Optional.empty()));
+            server.backups.add(made);
+            if (upgrades() && fullStop.test(rollout) && !shop.has(Trait.NO_UNDRAIN)) {
+                writes.backedUpInFullStop(server, made);
+            }
         }
 
         /** The agent also does this before {@code install}, {@code migrate} and {@code restore} if the product runs. */
@@ -344,7 +366,7 @@ final class ShopSteps {
             lastUpgrade = upgrades() ? rollout : order.getBack() && to != from ? "" : lastUpgrade;
             server.installed = to;
             if (shop.has(Trait.COMPOSE)) {
-                server.drained = closes();
+                server.drained = closes() && writes.plant != WriteOracle.Plant.OPEN_BEFORE_CHECKS;
             }
             if (upgrades() && order.hasArtifact()) {
                 server.artifacts.put(to, order.getArtifact().getSha256());
@@ -409,6 +431,9 @@ final class ShopSteps {
                 checkGuards(backup.get());
                 if (!order.getDiscardReplaced() && !shop.has(Trait.OVERWRITES)) {
                     server.keepReplaced(order);
+                }
+                if (to < from) {
+                    writes.rollsBackTo(rollout, backup.get());
                 }
                 server.store.replaceWith(data);
                 if (shop.has(Trait.JOIN)) {
