@@ -1,5 +1,8 @@
 package dev.rota.cli.client;
 
+import dev.rota.internal.ReplacedFacts;
+import dev.rota.wire.operator.v1.ReplacedDataRequest;
+import dev.rota.wire.operator.v1.ReplacedDataChange;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AccessControlGrpc;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
@@ -65,6 +68,8 @@ public final class OperatorClient implements AutoCloseable {
 
     /** The coordinator gives the doctor's checks the whole minutes that the deadline leaves after its survey. */
     private static final Duration CHECKS_RUN = AGENTS_ASKED.plusMinutes(2);
+
+    private static final Duration REPLACED_DATA_CHANGED = ReplacedFacts.MERGE_LIMIT.plusMinutes(1);
 
     private final Endpoints endpoints;
     private final Duration timeout;
@@ -156,6 +161,14 @@ public final class OperatorClient implements AutoCloseable {
     /** Undoes the leftovers of ended rollouts. */
     public RepairResult repair(RepairRequest request) {
         return call(timeout.plus(CHECKS_RUN), stub -> stub.repair(request));
+    }
+
+    public ReplacedDataChange mergeReplacedData(ReplacedDataRequest request) {
+        return call(timeout.plus(REPLACED_DATA_CHANGED), stub -> stub.mergeReplacedData(request));
+    }
+
+    public ReplacedDataChange discardReplacedData(ReplacedDataRequest request) {
+        return call(timeout.plus(REPLACED_DATA_CHANGED), stub -> stub.discardReplacedData(request));
     }
 
     /** Records the current state of nodes as their expected state. */

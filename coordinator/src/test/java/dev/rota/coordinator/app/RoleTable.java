@@ -152,27 +152,18 @@ final class RoleTable {
     /** The fields of a request that is about the cluster chat, in the text format. */
     static Map<String, String> aboutChat(String plan) {
         String scope = "scope {clusters: 'chat'}";
-        return Map.of(
-                "cluster",
-                "'chat'",
-                "subject",
-                "'chat'",
-                "rollout",
-                "'chat-1'",
-                "plan_id",
-                "'" + plan + "'",
-                "product",
-                "'shop'",
-                "run",
-                "'chat-job-1'",
-                "name",
-                "'chat-only'",
-                "window",
-                "{" + scope + "}",
-                "freeze",
-                "{" + scope + "}",
-                "script",
-                "{name: 'new' steps {operation {cluster: 'chat' restart: true}}}");
+        return Map.ofEntries(
+                Map.entry("cluster", "'chat'"),
+                Map.entry("rota.operator.v1.ReplacedDataRequest.node", "'n1'"),
+                Map.entry("subject", "'chat'"),
+                Map.entry("rollout", "'chat-1'"),
+                Map.entry("plan_id", "'" + plan + "'"),
+                Map.entry("product", "'shop'"),
+                Map.entry("run", "'chat-job-1'"),
+                Map.entry("name", "'chat-only'"),
+                Map.entry("window", "{" + scope + "}"),
+                Map.entry("freeze", "{" + scope + "}"),
+                Map.entry("script", "{name: 'new' steps {operation {cluster: 'chat' restart: true}}}"));
     }
 
     /** Makes a call whose request, or the header of its upload, has those of these fields that it knows. */
@@ -211,7 +202,7 @@ final class RoleTable {
     private static Message filled(Message.Builder message, Map<String, String> fields) {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             String value =
-                    field.getName().equals("request_id") ? "'" + UUID.randomUUID() + "'" : fields.get(field.getName());
+                    field.getName().equals("request_id") ? "'" + UUID.randomUUID() + "'" : fields.getOrDefault(field.getFullName(), fields.get(field.getName()));
             try {
                 TextFormat.merge(value == null ? "" : field.getName() + ": " + value, message);
             } catch (TextFormat.ParseException e) {

@@ -86,8 +86,7 @@ final class RoleTableTest {
             Map<String, String> request = RoleTable.aboutChat("abcdef");
             for (MethodDescriptor<?, ?> method : methods()) {
                 String scope = RoleTable.scope(method);
-                // A calendar entry that does not exist is nobody's.
-                boolean open = scope.equals("any") || name(method).matches("Operator/Remove(Window|Freeze)");
+                boolean open = scope.equals("any");
                 assertThat(RoleTable.call(site.channel(leader, "wiki-admin"), method, request)
                                 .denied())
                         .as(name(method))

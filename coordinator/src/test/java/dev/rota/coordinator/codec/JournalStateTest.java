@@ -113,8 +113,8 @@ class JournalStateTest {
         assertThat(EntryRecord.parseFrom(JournalState.activation(FeatureLevel.SUPPORTED))
                         .getFormat())
                 .isEqualTo(11);
-        assertThat(EntryRecord.parseFrom(record(raised, C1)).getFormat()).isEqualTo(10);
-        assertThat(SnapshotCodec.parse(raised.snapshot()).getFormat()).isEqualTo(10);
+        assertThat(EntryRecord.parseFrom(record(raised, C1)).getFormat()).isEqualTo(11);
+        assertThat(SnapshotCodec.parse(raised.snapshot()).getFormat()).isEqualTo(11);
     }
 
     @Test

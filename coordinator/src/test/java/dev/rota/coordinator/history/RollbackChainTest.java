@@ -1,5 +1,6 @@
 package dev.rota.coordinator.history;
 
+import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
@@ -198,18 +199,32 @@ class RollbackChainTest {
         finish();
     }
 
-    @Test
-    void aHopThatWasWhollyRolledBackIsLeftOut() {
+    private void giveUpInTheSecondHop(UnaryOperator<String> recipe) {
         drive = Drive.of(desk("1.0", "3.100")
-                .recipeText(t -> t.replace("rule: direct", "rule: every-release"))
+                .recipeText(t -> recipe.apply(t.replace("rule: direct", "rule: every-release")))
                 .catalogue("2.10")
                 .mode(Mode.FULL_STOP));
         drive.until(r -> r.hop().firstBatch() > 0);
         giveUpIn(Phase.INSTALL);
-        assertThat(rollBack("r2", "r1", stoppedWith("2.10")).hops()).hasSize(2);
+    }
+
+    @Test
+    void noReleaseServesBetweenALaterHopAndARestore() {
+        giveUpInTheSecondHop(t -> t);
+        assertThat(rollBack("r2", "r1", stoppedWith("2.10")).hops())
+                .extracting(hop -> hop.from() + " > " + hop.to())
+                .containsExactly("3.100 > 1.0");
+        finish();
+    }
+
+    @Test
+    void aHopThatWasWhollyRolledBackIsLeftOut() {
+        UnaryOperator<String> keepsData = t -> t.replaceFirst("  migrate:\n.*\n.*\n", "") + "downgrade: true\n";
+        giveUpInTheSecondHop(keepsData);
+        assertThat(rollBack("r2", "r1", stoppedWith("2.10").recipeText(keepsData)).hops()).hasSize(2);
         drive.until(r -> r.hop().firstBatch() > 0);
-        giveUpIn(Phase.RESTORE);
-        assertThat(rollBack("r3", "r1", stoppedWith("1.0")).hops())
+        giveUpIn(Phase.INSTALL);
+        assertThat(rollBack("r3", "r1", stoppedWith("1.0").recipeText(keepsData)).hops())
                 .extracting(hop -> hop.from() + " > " + hop.to())
                 .containsExactly("2.10 > 1.0");
         finish();

@@ -43,7 +43,7 @@ class RolloutHistoryTest {
         d.next(LATER, Situation.of("shop", "23.04", "23.10", "n1", "n2").plan())
                 .untilWorking("n1", Phase.STOP)
                 .answer("n1", Outcome.FAILED)
-                .control(Control.ABORT);
+                .forceAbort();
         assertThat(d.rollout().facts().outOfService()).isNotEmpty();
         assertThat(RolloutHistory.of(d.state(), d.state().rollout(first).orElseThrow())
                         .later())

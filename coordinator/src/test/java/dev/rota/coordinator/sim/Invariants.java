@@ -1,5 +1,6 @@
 package dev.rota.coordinator.sim;
 
+import java.util.stream.IntStream;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
@@ -143,7 +144,7 @@ final class Invariants {
         furthest.put(key.node(), place);
     }
 
-    /** The last place of the phase in all lanes of the node in its hop; those of later hops are behind it. */
+    /** The next place of the phase in all lanes of the node in its hop; those of later hops are behind it. */
     private int place(StepKey key) {
         PlannedHop hop = product.hop(key);
         if (product.back(key)) {
@@ -157,8 +158,13 @@ final class Invariants {
         for (Plan.Batch b : plan.batches().subList(hop.firstBatch(), plan.endOf(hop))) {
             b.lane(key.node()).ifPresent(l -> l.steps().forEach(s -> all.add(s.phase() + " " + s.undo())));
         }
-        return hop.firstBatch() * Phase.values().length * plan.batches().size()
-                + all.lastIndexOf(key.phase() + " " + undo);
+        int base = hop.firstBatch() * Phase.values().length * plan.batches().size();
+        String step = key.phase() + " " + undo;
+        return IntStream.range(0, all.size())
+                .filter(i -> all.get(i).equals(step) && base + i >= furthest.getOrDefault(key.node(), 0))
+                .map(i -> base + i)
+                .findFirst()
+                .orElse(base + all.lastIndexOf(step));
     }
 
     /** After every event. */

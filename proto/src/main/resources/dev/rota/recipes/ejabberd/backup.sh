@@ -45,9 +45,9 @@ copy() {
       fail "cannot list all files of $PWD/$1 for the backup"
   } >"$directory/list"
   LC_ALL=C sort --zero-terminated --output "$directory/list" "$directory/list"
-  LC_ALL=C tar --create --file "$directory/files.tar" --acls --xattrs --dereference --hard-dereference --no-recursion --null --files-from "$directory/list" \
-    2>"$directory/errors" || only_directories_changed || { cat "$directory/errors" >&2 && exit 1; }
-  tar --extract --file "$directory/files.tar" --acls --xattrs --preserve-permissions --directory "$2"
+  LC_ALL=C tar --create --file "$directory/files.tar" --acls --xattrs --xattrs-include='*' --dereference --hard-dereference \
+    --no-recursion --null --files-from "$directory/list" 2>"$directory/errors" || only_directories_changed || { cat "$directory/errors" >&2 && exit 1; }
+  tar --extract --file "$directory/files.tar" --acls --xattrs --xattrs-include='*' --preserve-permissions --directory "$2"
 }
 
 copy_from_host() {

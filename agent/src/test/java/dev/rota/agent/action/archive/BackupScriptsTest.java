@@ -31,8 +31,9 @@ class BackupScriptsTest {
             ctl() { echo tables | tee "$3" >"$3.read"; }
             evaluate() { :; }
             status() { :; }
+            store() { cat >"$1"; }
             END
-            ROTA_COMMON=$PWD/common ROTA_SPOOL=$PWD ROTA_CONFIG=$PWD/saved/data ROTA_UNIT= ROTA_BACKUP_ERL= ROTA_DATABASE=/dev/null \\
+            ROTA_COMMON=$PWD/common ROTA_STATE=$PWD ROTA_SPOOL=$PWD ROTA_CONFIG=$PWD/saved/data ROTA_UNIT= ROTA_BACKUP_ERL= ROTA_DATABASE=/dev/null \\
               sh "$recipes/ejabberd/backup.sh" collect "$PWD/content" yes || echo failed
             """;
 

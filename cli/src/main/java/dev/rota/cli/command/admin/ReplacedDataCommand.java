@@ -5,11 +5,9 @@ import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.rollout.ReplacedDataView;
-import dev.rota.internal.ReplacedFacts;
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.ReplacedDataChange;
 import dev.rota.wire.operator.v1.ReplacedDataRequest;
-import io.grpc.MethodDescriptor;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,11 +20,9 @@ public abstract class ReplacedDataCommand extends RemoteCommand {
     @Parameters(index = "1", paramLabel = "COPY", description = "The copy, as 'rota nodes backups' names it.")
     String copy = "";
 
-    final ExitCode send(OperatorClient client, MethodDescriptor<ReplacedDataRequest, ReplacedDataChange> method) {
-        ReplacedDataChange change = client.call(
-                method,
-                ReplacedDataRequest.newBuilder().setNode(node).setCopy(copy).build(),
-                ReplacedFacts.MERGE_LIMIT.plusMinutes(1));
+    final ExitCode send(Function<ReplacedDataRequest, ReplacedDataChange> call) {
+        ReplacedDataChange change =
+                call.apply(ReplacedDataRequest.newBuilder().setNode(node).setCopy(copy).build());
         context().show(change, ReplacedDataView::change);
         return change.getError().isEmpty() ? ExitCode.DONE : ExitCode.HELD;
     }
@@ -42,7 +38,7 @@ public abstract class ReplacedDataCommand extends RemoteCommand {
     public static final class Merge extends ReplacedDataCommand {
         @Override
         protected ExitCode run(OperatorClient client) {
-            return send(client, OperatorGrpc.getMergeReplacedDataMethod());
+            return send(client::mergeReplacedData);
         }
     }
 
@@ -73,7 +69,7 @@ public abstract class ReplacedDataCommand extends RemoteCommand {
             ExitCode answer = yes
                     ? ExitCode.DONE
                     : context().session().interrupts().guard(() -> context().confirm(question));
-            return answer == ExitCode.DONE ? send(client, OperatorGrpc.getDiscardReplacedDataMethod()) : answer;
+            return answer == ExitCode.DONE ? send(client::discardReplacedData) : answer;
         }
     }
 }

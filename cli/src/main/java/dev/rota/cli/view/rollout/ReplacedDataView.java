@@ -5,7 +5,6 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Units;
-import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.operator.v1.ReplacedData;
 import dev.rota.wire.operator.v1.ReplacedDataChange;
 import java.util.List;
@@ -36,7 +35,7 @@ public final class ReplacedDataView {
             }
             if (data.getMergeable()) {
                 text.line(
-                        "    to return that: " + TextWidth.printable(ReplacedFacts.mergeCommand(data.getNode(), copy)));
+                        "    to return that: " + TextWidth.printable("rota nodes merge-data " + data.getNode() + " " + copy));
             }
         }
         notes.forEach(note -> text.paragraph(2, TextWidth.printable(note)));

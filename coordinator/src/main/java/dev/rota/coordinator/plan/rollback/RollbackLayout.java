@@ -1,5 +1,7 @@
 package dev.rota.coordinator.plan.rollback;
 
+import java.util.stream.Collectors;
+import java.util.Map;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.On;
@@ -209,18 +211,15 @@ final class RollbackLayout {
 
     /**
      * Closes all nodes at once, because a restore discards every write that they still take (safety rule 43). The backup waits for that only
-     * if nothing else keeps the replaced data.
+     * if nothing else keeps the replaced data. A node that is down is backed up first, so that a failure there closes nothing.
      */
     private void close() {
-        boolean backsUpRunning = !recipe.backsUpStopped();
-        boolean afterDrain = policy.backsUp() && drains();
-        if (backsUpRunning && !afterDrain) {
-            all("back up", List.of(Phase.BACKUP), true);
-        }
+        List<String> saved = recipe.backsUpStopped() ? List.of() : nodes;
+        Map<Boolean, List<String>> afterDrain =
+                saved.stream().collect(Collectors.partitioningBy(n -> policy.backsUp() && wanted(n, Phase.DRAIN)));
+        some("back up", afterDrain.getOrDefault(false, List.of()), List.of(Phase.BACKUP), true);
         all("drain", List.of(Phase.DRAIN), true);
-        if (backsUpRunning && afterDrain) {
-            all("back up", List.of(Phase.BACKUP), false);
-        }
+        some("back up", afterDrain.getOrDefault(true, List.of()), List.of(Phase.BACKUP), false);
     }
 
     private boolean drains() {

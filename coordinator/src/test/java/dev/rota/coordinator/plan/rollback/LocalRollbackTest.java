@@ -159,7 +159,7 @@ class LocalRollbackTest {
         Drive d = Drive.of(withSql(ADD, TIGHTEN).mode(Mode.FULL_STOP))
                 .untilWorking(node, failed)
                 .answer(node, Outcome.FAILED)
-                .control(Control.ABORT);
+                .forceAbort();
         Set<String> left = d.rollout().facts().left();
         Plan plan = rollback(d);
         assertThat(plan.hops().get(0).detached()).containsExactlyElementsOf(left);

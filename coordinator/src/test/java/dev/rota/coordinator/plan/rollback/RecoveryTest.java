@@ -365,7 +365,7 @@ class RecoveryTest {
 
     @Test
     void aRunningMemberWithoutQuorumIsVerifiedWithTheStartedOnes() {
-        Drive d = abort(upgrade("quorum", Mode.FULL_STOP), "n3", Phase.STOP);
+        Drive d = upgrade("quorum", Mode.FULL_STOP).untilWorking("n3", Phase.STOP).answer("n3", Outcome.FAILED).forceAbort();
         Situation s =
                 cluster("quorum", "1.0", "1.1").stopped("n1").stopped("n2").unready("n3");
 

@@ -112,9 +112,10 @@ class RestorePlannerTest {
         assertThat(hop.rollbackOf().orElseThrow().hopId()).isEqualTo("chat-9.1");
         assertThat(lines(plan))
                 .containsSubsequence(
-                        "take out n1: n1 drain leave stop",
-                        "take out n3: n3 drain leave stop",
-                        "stop n2: n2 drain stop",
+                        "drain: n2 drain",
+                        "take out n1: n1 leave stop",
+                        "take out n3: n3 leave stop",
+                        "stop n2: n2 stop",
                         "restore n2: n2 restore start verify undrain",
                         "bring back n1: n1 start join verify undrain",
                         "bring back n3: n3 start join verify undrain")
@@ -128,8 +129,8 @@ class RestorePlannerTest {
         assertThat(plan.hops().get(0).strategy()).isEqualTo(FullStop.STOP_ALL);
         assertThat(lines(plan))
                 .containsSubsequence(
-                        "stop n2: n2 stop",
-                        "stop n1: n1 stop",
+                        "stop n2, n1: n2 stop",
+                        "stop n2, n1: n1 stop",
                         "restore: n1 restore",
                         "start n1: n1 start verify",
                         "start the others: n2 start")

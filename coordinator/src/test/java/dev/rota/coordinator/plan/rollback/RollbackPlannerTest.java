@@ -207,11 +207,12 @@ class RollbackPlannerTest {
                         .contains("is lost", "all nodes are restored from the backup of n3"));
         assertThat(lines(plan))
                 .containsSubsequence(
-                        "take out n2: n2 drain leave stop install",
-                        "take out n1: n1 drain leave stop install",
-                        "stop n3: n3 drain stop",
+                        "drain: n3 drain",
+                        "take out n2: n2 leave stop",
+                        "take out n1: n1 leave stop",
+                        "stop n3: n3 stop",
                         "roll back n3: n3 install restore start verify undrain",
-                        "bring back n2: n2 start join verify undrain");
+                        "bring back n2: n2 install start join verify undrain");
     }
 
     @Test
@@ -287,10 +288,10 @@ class RollbackPlannerTest {
         Story story = new Story(before, after);
         RolloutSummary past = story.past(ALL, List.of("n2", "n1"), "n1", "n2");
         for (Plan plan : List.of(past.plan(), story.plan(past))) {
-            assertThat(plan.batches().stream().map(Plan.Batch::title))
-                    .containsSubsequence("stop n1", "back up", "install")
-                    .containsSubsequence("stop n2", "back up")
-                    .containsOnlyOnce("back up");
+            assertThat(lines(plan).stream().map(line -> line.substring(line.indexOf(": ") + 2)))
+                    .containsSubsequence("n1 stop", "n2 backup", "n1 install")
+                    .containsSubsequence("n2 stop", "n1 backup")
+                    .containsOnlyOnce("n1 backup", "n2 backup");
         }
         assertThat(story.plan(past).hops().get(0).undo())
                 .anyMatch(u -> u.sentence().endsWith("backed up after all nodes are stopped"));
@@ -336,7 +337,7 @@ class RollbackPlannerTest {
         assertThat(plan.members()).extracting(m -> m.version().text()).containsExactly("1.1", "1.0");
         assertThat(plan.basis()).containsKeys("whether the product on n1 runs", "whether the product on n2 runs");
         assertThat(lines(plan))
-                .contains("stop n1: n1 stop", "restore: n1 restore", "restore: n2 restore")
+                .contains("stop n1, n2: n1 stop", "restore: n1 restore", "restore: n2 restore")
                 .noneMatch(l -> l.contains("backup") || l.contains("check"));
         assertThat(plan.hops().get(0).undo())
                 .anySatisfy(u -> assertThat(u.sentence()).startsWith("the current data of n1, n2 is not backed up"));

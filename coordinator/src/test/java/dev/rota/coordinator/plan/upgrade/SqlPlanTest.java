@@ -66,7 +66,7 @@ class SqlPlanTest {
                         "n3 expand",
                         "n1 drain leave stop install",
                         "n2 drain leave stop install",
-                        "n3 drain stop",
+                        "n3 drain backup stop",
                         "n3 contract",
                         "n3 install start verify undrain");
         assertThat(plan.sharedBackupNode(plan.hops().get(0))).contains("n3");
