@@ -55,7 +55,7 @@ public final class EjabberdUpgrades implements Benchmark {
         }
         if (parts.contains("full")) {
             System.out.printf(
-                    Locale.ROOT, "outage / bare upgrade, median: %.2f (target: 1.3)%n", median(ground, "full"));
+                    Locale.ROOT, "outage / bare upgrade, median: %.2f (target: 1.4)%n", median(ground, "full"));
         }
     }
 

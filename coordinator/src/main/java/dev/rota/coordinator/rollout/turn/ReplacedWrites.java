@@ -13,7 +13,7 @@ import java.util.Set;
 public final class ReplacedWrites {
     private ReplacedWrites() {}
 
-    /** Whether a person has agreed to lose them. Programs of the host can write to a release that is closed to clients. */
+    /** Whether an operator has agreed to lose them. Programs of the host can write to a release that is closed to clients. */
     public static boolean mayExpire(RolloutState s, String node) {
         NodeRollback ofTurn = s.rollbacks().get(node);
         if (ofTurn == null) {
