@@ -59,7 +59,7 @@ class HoldScreensTest {
                 .map(name -> DynamicTest.dynamicTest(name, () -> {
                     assertThat(firstLines(held.get(name)))
                             .containsPattern("\\A.*\n {2}cause +\\S")
-                            .containsPattern("\n {2}next +rota rollouts \\w+ r1.*\n {15}\\S");
+                            .containsPattern("\n {2}next +rota rollouts \\w+ r[12].*\n {15}\\S");
                     assertThat(held.get(name)).doesNotContain("full cause");
                 }));
     }

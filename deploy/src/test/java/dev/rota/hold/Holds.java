@@ -1,5 +1,11 @@
 package dev.rota.hold;
 
+import dev.rota.coordinator.codec.domain.PlanCodec;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.plan.DataLossPolicy;
+import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.plan.rollback.RollbackPlanner;
+import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.rollout.ExplanationView;
 import dev.rota.contract.Phase;
@@ -169,6 +175,7 @@ final class Holds {
                 "paused-after-canary",
                 why(Drive.of(chat().canaries(new Canaries(1, List.of(), true)))
                         .until(r -> r.status() instanceof RolloutStatus.Paused)));
+        all.put("restore-prepared", why(preparedRestore()));
         all.put("side-by-side", why(beside(Phase.LEAVE).only("n2", n -> n instanceof NodeState.Ready)));
         all.put(
                 "side-by-side-held",
@@ -220,6 +227,18 @@ final class Holds {
                 .ranFrom("e".repeat(64))
                 .assume("storage", "mnesia")
                 .note("23.04/upgrade.md", "# Upgrade to ejabberd 23.04\n\nThere are new options.\n");
+    }
+
+    private static Drive preparedRestore() {
+        Drive upgraded = Drive.of(chat().mode(Mode.FULL_STOP)).until(r -> r.status().ended());
+        Situation now = Situation.of("ejabberd", "23.04", "23.01", "n1", "n2", "n3").assume("storage", "mnesia");
+        PlanResult rollback = RollbackPlanner.plan(
+                now.inputs(),
+                now.request(),
+                RolloutHistory.of(upgraded.state(), upgraded.rollout()),
+                new DataLossPolicy(true, false, true));
+        Plan plan = PlanCodec.address(Plans.at(((PlanResult.Planned) rollback).plan(), upgraded.now()));
+        return upgraded.next("r2", plan).until(r -> r.status() instanceof RolloutStatus.Paused);
     }
 
     private static Drive soft() {

@@ -182,7 +182,15 @@ public record WaitExplanation(
                             .toList(),
                     answers(s));
         } else if (s.status() instanceof RolloutStatus.Paused p && isPrepared(s)) {
-            return simple(s, Awaited.operator(PREPARED), Optional.of(p.at()));
+            return new WaitExplanation(
+                    DiagnosticCode.RESTORE_PREPARED.name(),
+                    p.label(),
+                    Awaited.operator(PREPARED),
+                    Optional.of(p.at()),
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    answers(s));
         } else if (s.status() instanceof RolloutStatus.Paused p) {
             return CanaryPause.of(s)
                     .map(pause -> new WaitExplanation(
