@@ -40,6 +40,7 @@ class RecoveryGuidesIT {
         guide.run(Scene.HELD, UPGRADE + "1.1 --mode full-stop");
         guide.example("rota rollback", Scene.REFUSED);
         guide.example("rota rollback", 0);
+        guide.skip("rota nodes discard-data");
     }
 
     private void holds() throws IOException, InterruptedException {

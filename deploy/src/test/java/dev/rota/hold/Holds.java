@@ -1,14 +1,9 @@
 package dev.rota.hold;
 
-import dev.rota.coordinator.codec.domain.PlanCodec;
-import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.plan.DataLossPolicy;
-import dev.rota.coordinator.history.RolloutHistory;
-import dev.rota.coordinator.plan.rollback.RollbackPlanner;
-import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.rollout.ExplanationView;
 import dev.rota.contract.Phase;
+import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
@@ -18,6 +13,7 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.fixture.Drive;
@@ -25,6 +21,10 @@ import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Unlikely;
+import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.plan.DataLossPolicy;
+import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.rollback.RollbackPlanner;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.GateProblem;
@@ -230,8 +230,10 @@ final class Holds {
     }
 
     private static Drive preparedRestore() {
-        Drive upgraded = Drive.of(chat().mode(Mode.FULL_STOP)).until(r -> r.status().ended());
-        Situation now = Situation.of("ejabberd", "23.04", "23.01", "n1", "n2", "n3").assume("storage", "mnesia");
+        Drive upgraded =
+                Drive.of(chat().mode(Mode.FULL_STOP)).until(r -> r.status().ended());
+        Situation now =
+                Situation.of("ejabberd", "23.04", "23.01", "n1", "n2", "n3").assume("storage", "mnesia");
         PlanResult rollback = RollbackPlanner.plan(
                 now.inputs(),
                 now.request(),

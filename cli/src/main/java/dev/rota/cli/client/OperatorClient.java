@@ -1,8 +1,6 @@
 package dev.rota.cli.client;
 
 import dev.rota.internal.ReplacedFacts;
-import dev.rota.wire.operator.v1.ReplacedDataRequest;
-import dev.rota.wire.operator.v1.ReplacedDataChange;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AccessControlGrpc;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
@@ -34,6 +32,8 @@ import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.ReleaseHeader;
 import dev.rota.wire.operator.v1.RepairRequest;
 import dev.rota.wire.operator.v1.RepairResult;
+import dev.rota.wire.operator.v1.ReplacedDataChange;
+import dev.rota.wire.operator.v1.ReplacedDataRequest;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.Run;
 import dev.rota.wire.operator.v1.RunScriptRequest;

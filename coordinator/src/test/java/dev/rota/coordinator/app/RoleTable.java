@@ -201,8 +201,9 @@ final class RoleTable {
 
     private static Message filled(Message.Builder message, Map<String, String> fields) {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            String value =
-                    field.getName().equals("request_id") ? "'" + UUID.randomUUID() + "'" : fields.getOrDefault(field.getFullName(), fields.get(field.getName()));
+            String value = field.getName().equals("request_id")
+                    ? "'" + UUID.randomUUID() + "'"
+                    : fields.getOrDefault(field.getFullName(), fields.get(field.getName()));
             try {
                 TextFormat.merge(value == null ? "" : field.getName() + ": " + value, message);
             } catch (TextFormat.ParseException e) {

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.history;
 
-import java.util.function.UnaryOperator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
@@ -22,6 +21,7 @@ import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -221,10 +221,13 @@ class RollbackChainTest {
     void aHopThatWasWhollyRolledBackIsLeftOut() {
         UnaryOperator<String> keepsData = t -> t.replaceFirst("  migrate:\n.*\n.*\n", "") + "downgrade: true\n";
         giveUpInTheSecondHop(keepsData);
-        assertThat(rollBack("r2", "r1", stoppedWith("2.10").recipeText(keepsData)).hops()).hasSize(2);
+        assertThat(rollBack("r2", "r1", stoppedWith("2.10").recipeText(keepsData))
+                        .hops())
+                .hasSize(2);
         drive.until(r -> r.hop().firstBatch() > 0);
         giveUpIn(Phase.INSTALL);
-        assertThat(rollBack("r3", "r1", stoppedWith("1.0").recipeText(keepsData)).hops())
+        assertThat(rollBack("r3", "r1", stoppedWith("1.0").recipeText(keepsData))
+                        .hops())
                 .extracting(hop -> hop.from() + " > " + hop.to())
                 .containsExactly("2.10 > 1.0");
         finish();

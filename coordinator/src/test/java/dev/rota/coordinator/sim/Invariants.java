@@ -1,6 +1,5 @@
 package dev.rota.coordinator.sim;
 
-import java.util.stream.IntStream;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
@@ -27,6 +26,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** The safety rules, judged by the product's truth; numbers are those of the design. */
 final class Invariants {

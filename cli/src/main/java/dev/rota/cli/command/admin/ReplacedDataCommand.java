@@ -21,8 +21,8 @@ public abstract class ReplacedDataCommand extends RemoteCommand {
     String copy = "";
 
     final ExitCode send(Function<ReplacedDataRequest, ReplacedDataChange> call) {
-        ReplacedDataChange change =
-                call.apply(ReplacedDataRequest.newBuilder().setNode(node).setCopy(copy).build());
+        ReplacedDataChange change = call.apply(
+                ReplacedDataRequest.newBuilder().setNode(node).setCopy(copy).build());
         context().show(change, ReplacedDataView::change);
         return change.getError().isEmpty() ? ExitCode.DONE : ExitCode.HELD;
     }

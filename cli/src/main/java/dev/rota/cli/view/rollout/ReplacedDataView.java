@@ -34,8 +34,8 @@ public final class ReplacedDataView {
                 text.paragraph(4, "beyond the restored data: " + TextWidth.printable(data.getBeyond()));
             }
             if (data.getMergeable()) {
-                text.line(
-                        "    to return that: " + TextWidth.printable("rota nodes merge-data " + data.getNode() + " " + copy));
+                text.line("    to return that: "
+                        + TextWidth.printable("rota nodes merge-data " + data.getNode() + " " + copy));
             }
         }
         notes.forEach(note -> text.paragraph(2, TextWidth.printable(note)));

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.plan.rollback;
 
-import java.util.stream.Collectors;
-import java.util.Map;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.On;
@@ -19,8 +17,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lays out the batches of a rollback, using the recipe's rollback actions for phases that change a node. */

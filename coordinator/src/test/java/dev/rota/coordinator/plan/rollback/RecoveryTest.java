@@ -365,7 +365,10 @@ class RecoveryTest {
 
     @Test
     void aRunningMemberWithoutQuorumIsVerifiedWithTheStartedOnes() {
-        Drive d = upgrade("quorum", Mode.FULL_STOP).untilWorking("n3", Phase.STOP).answer("n3", Outcome.FAILED).forceAbort();
+        Drive d = upgrade("quorum", Mode.FULL_STOP)
+                .untilWorking("n3", Phase.STOP)
+                .answer("n3", Outcome.FAILED)
+                .forceAbort();
         Situation s =
                 cluster("quorum", "1.0", "1.1").stopped("n1").stopped("n2").unready("n3");
 

@@ -201,7 +201,10 @@ class RepairPlannerTest {
     @Test
     void aClusterThatWasOnlyStoppedIsStartedAgain() {
         Situation desk = Situation.of("desk", "1.0", "1.1", "n1", "n2", "n3").mode(Mode.FULL_STOP);
-        Drive d = Drive.of(desk).untilWorking("n3", Phase.STOP).answer("n3", Outcome.FAILED).forceAbort();
+        Drive d = Drive.of(desk)
+                .untilWorking("n3", Phase.STOP)
+                .answer("n3", Outcome.FAILED)
+                .forceAbort();
         SortedMap<String, NodeObservation> view = new TreeMap<>();
         NODES.forEach(n -> view.put(n, node(n, "", false, "")));
         Plan plan = plan(desk, d.state(), view).plan().orElseThrow();
