@@ -18,13 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes are upgraded from 23.01 to 24.12 and rolled back with default settings, while a client of each registers accounts. */
 @Tag("ejabberd")
-@Isolated
 class EjabberdKeptWritesIT {
     private static final String API = """
             sed -i /etc/ejabberd/ejabberd.yml \\
