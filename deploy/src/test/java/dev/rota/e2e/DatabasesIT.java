@@ -305,7 +305,7 @@ class DatabasesIT {
         Path scripts = commands.site().repository().resolve("proto/src/main/resources/dev/rota/recipes/ejabberd");
         run(List.of("sh", "-c", """
                 export ROTA_COMMON="$0/common.sh" ROTA_DATABASE_LIB="$0/../lib/database.sh" ROTA_DATABASE_ERL="$0/database.erl"
-                ROTA_STATE=$PWD/state ROTA_USER= ROTA_NODE=stopped@localhost sh "$0/database.sh" $1
+                ROTA_MESSAGES="$0/messages.sh" ROTA_STATE=$PWD/state ROTA_USER= ROTA_NODE=stopped@localhost sh "$0/database.sh" $1
                 """, scripts.toString(), arguments));
     }
 

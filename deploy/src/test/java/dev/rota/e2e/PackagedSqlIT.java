@@ -58,12 +58,22 @@ class PackagedSqlIT {
             throws IOException, InterruptedException, Unavailable {
         cluster.start(Map.of());
         addReleaseAndData();
+        sql("INSERT INTO archive (username, timestamp, peer, bare_peer, xml) SELECT 'carol', n, 'bob', 'bob',"
+                + " repeat(md5(n::text), 9) FROM generate_series(1, 20000) n");
         String before = schema();
 
         cluster.apply(cluster.rota().plan("24.02", "--stable", "0s")).orThrow("the upgrade");
 
         assertUpgraded("full-stop");
+        List<String> kept = new ArrayList<>();
+        for (String node : cluster.product().nodes()) {
+            cluster.sh(node, "find /var/lib/rota-agent -name '*.bulk-*' -o -name messages -o -name precopy")
+                    .lines()
+                    .forEach(kept::add);
+        }
+        assertThat(kept).singleElement().asString().contains("ejabberd.tar.zst.bulk-");
         assertRollbackRestores(before);
+        assertThat(sql("SELECT count(*) FROM archive WHERE username = 'carol'")).isEqualTo("20000");
 
         cluster.sh(SERVICES, "systemctl stop 'postgresql@*'");
         await().atMost(Duration.ofMinutes(1))

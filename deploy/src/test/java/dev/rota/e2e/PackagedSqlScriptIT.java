@@ -236,6 +236,44 @@ class PackagedSqlScriptIT {
             super(image, database);
         }
 
+        @ParameterizedTest
+        @ValueSource(
+                strings = {
+                    "",
+                    "DELETE FROM archive WHERE timestamp = 7",
+                    "UPDATE archive SET txt = 'edited' WHERE timestamp = 7",
+                    "UPDATE archive SET timestamp = 6 WHERE timestamp = 7",
+                    "ALTER TABLE archive ADD later int DEFAULT 1 NOT NULL"
+                })
+        void oldMessagesAreLeftOutOfTheLastDumpUnlessTheyHaveChanged(String change)
+                throws IOException, InterruptedException {
+            String insert =
+                    "INSERT INTO archive (username, timestamp, peer, bare_peer, xml, txt) SELECT 'alice', %s, 'bob', 'bob', %s, NULL";
+            String all = "sql chat <<< 'SELECT * FROM archive ORDER BY id' | md5sum";
+            String database = "ROTA_MESSAGES_DIR=/srv/dump/messages database ";
+            node.sql("chat", """
+                    DELETE FROM archive; DELETE FROM counter;
+                    INSERT INTO counter VALUES (0), (1), (2), (3), (4), (5), (6), (7), (8), (9);
+                    %s FROM counter a, counter b, counter c, counter d;
+                    """.formatted(insert.formatted("a.n + b.n * 10 + c.n * 100 + d.n * 1000", "'\\\\.\n\tKöln 😀 old'")));
+            node.sh(database + "messages yes; systemctl stop ejabberd");
+            node.sql("chat", insert.formatted("9000000000000000", "'new'") + ";" + change);
+            String expected = node.sh(all);
+
+            node.sh(database + "dump /srv/dump/sql yes");
+            node.sql("chat", "DELETE FROM archive");
+            node.sh(database + "restore /srv/dump/sql");
+
+            assertThat(node.sh(all)).isEqualTo(expected);
+            assertThat(node.sh("grep -rl Köln /srv/dump"))
+                    .hasLineCount(1)
+                    .startsWith(change.isEmpty() ? "/srv/dump/messages/" : "/srv/dump/sql/");
+            node.sql("chat", insert.formatted("1", "'next'"));
+            assertThat(node.sql("chat", "SELECT count(*) - count(DISTINCT id) FROM archive"))
+                    .isEqualTo("0");
+            node.sql("chat", "DELETE FROM archive; ALTER TABLE archive DROP COLUMN IF EXISTS later");
+        }
+
         @Test
         void verifiesTheServersCertificateIfEjabberdIsConfiguredTo() throws IOException, InterruptedException {
             String check = """

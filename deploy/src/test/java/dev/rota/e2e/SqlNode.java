@@ -111,7 +111,7 @@ final class SqlNode implements AutoCloseable {
                 cd /
                 scripts=/opt/rota/proto/src/main/resources/dev/rota/recipes/ejabberd
                 export ROTA_COMMON=$scripts/common.sh ROTA_PRELUDE_ERL=$scripts/prelude.erl ROTA_DATABASE_ERL=$scripts/database.erl
-                export ROTA_DATABASE_LIB=$scripts/../lib/database.sh
+                export ROTA_DATABASE_LIB=$scripts/../lib/database.sh ROTA_MESSAGES=$scripts/messages.sh
                 export ROTA_STATE=/srv/state ROTA_USER=ejabberd ROTA_NODE=ejabberd@n1 ROTA_APPLY_SQL=yes
                 database() { HOME=~ejabberd sh $scripts/database.sh "$@"; }
                 sql() { %s; }

@@ -154,6 +154,7 @@ environment:
   ROTA_BACKUP_ERL: "${script.backup-erl}"
   ROTA_DATABASE: "${script.database}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
+  ROTA_MESSAGES: "${script.messages}"
   ROTA_DATABASE_ERL: "${script.database-erl}"
   ROTA_MODULES_ERL: "${script.modules-erl}"
   ROTA_REHEARSAL_ERL: "${script.rehearsal-erl}"
@@ -290,10 +291,16 @@ phases:
         when: {hop.rejoin: .+}
         run: [sh, "${script.node}", reaches, "${hop.rejoin}"]
       - title: dump and verify the databases, and collect the node's files
-        run: [sh, "${script.backup}", collect, "${backup.dir}/content", "${backup.shared}", "${hop.backup}"]
+        run: [sh, "${script.backup}", collect, "${backup.dir}/content", "${backup.shared}", "${hop.backup}", "${hop.mode}"]
+      - title: archive the old messages before the stop
+        when: {hop.backup: "yes"}
+        archive: {paths: ["${backup.dir}/content/messages"], to: "${backup.precopy}"}
+        unless: [{file: "${backup.dir}/content/messages", exists: false}]
       - title: archive the backup
         archive: {paths: ["${backup.dir}/content/*"], to: "${backup.dir}/ejabberd.tar.zst"}
       - remove: {paths: ["${backup.dir}/content"]}
+      - when: {hop.backup: stopped}
+        remove: {paths: ["${state.dir}/private/messages", "${backup.precopy}"]}
   drain:
     within: 30m
     estimate: 2s
@@ -419,7 +426,7 @@ phases:
         package: {do: clean, name: "${package}", keep: 3}
       - when: {layout: compose}
         compose: {do: clean}
-      - remove: {paths: ["${state.dir}/staged"]}
+      - remove: {paths: ["${state.dir}/staged", "${state.dir}/private/messages", "${backup.precopy}"]}
       - title: compare the replaced data with the restored backup
         when: {hop.restore: .+}
         run: [sh, "${script.merge}", describe, "${script.merge-erl}"]
@@ -612,6 +619,7 @@ scripts:
   merge-erl: {file: ejabberd/merge.erl}
   database: {file: ejabberd/database.sh}
   database-lib: {file: lib/database.sh}
+  messages: {file: ejabberd/messages.sh}
   database-erl: {file: ejabberd/database.erl}
   modules: {file: ejabberd/modules.sh}
   modules-erl: {file: ejabberd/modules.erl}

@@ -17,7 +17,7 @@ class EjabberdSilentNodeTest {
         this.directory = directory;
         ejabberd = new RecipeRun("ejabberd", directory);
         ejabberd.text("common", """
-                ROTA_STATE=$PWD ROTA_UNIT= ROTA_DATABASE_ERL= ROTA_DATABASE_LIB=scripts/database-lib
+                ROTA_STATE=$PWD ROTA_UNIT= ROTA_DATABASE_ERL= ROTA_DATABASE_LIB=scripts/database-lib ROTA_MESSAGES=scripts/messages
                 fail() { echo "error: $*" >&2; exit 1; }
                 evaluate() (fail "no answer")
                 status() { evaluate; }

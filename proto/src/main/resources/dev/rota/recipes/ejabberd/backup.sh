@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Collects what a backup archives, and restores its data:
 #   sh backup check DIRECTORY [SHARED VERSION PREVIOUS RESTORING]
-#   sh backup collect DIRECTORY SHARED [WHEN]
+#   sh backup collect DIRECTORY SHARED [WHEN MODE]
 #   sh backup restorable|restore DIRECTORY
 set -eu
 # shellcheck source-path=SCRIPTDIR source=common.sh
@@ -101,6 +101,23 @@ copy_stopped() {
   installation=$(cat "$ROTA_STATE/installation")
 }
 
+# A full stop dumps its SQL databases while the nodes serve, and again after the last write. Both backups share the old messages.
+dump_sql() {
+  if [ "${3:-}" != full-stop ]; then
+    sh "$ROTA_DATABASE" dump "$directory/node/sql" "$1"
+    return
+  fi
+  export ROTA_MESSAGES_DIR="$ROTA_STATE/messages"
+  if [ "$2" != stopped ]; then
+    rm -rf "$ROTA_MESSAGES_DIR"
+    sh "$ROTA_DATABASE" messages "$1" || { rm -rf "$ROTA_MESSAGES_DIR" && echo "warning: all messages will be dumped during the outage"; }
+  fi
+  sh "$ROTA_DATABASE" dump "$directory/node/sql" "$1"
+  if [ -d "$ROTA_MESSAGES_DIR" ]; then ln -s "$ROTA_MESSAGES_DIR" "$directory/messages"; fi
+}
+
+from_backup() { ROTA_MESSAGES_DIR=$directory/messages sh "$ROTA_DATABASE" "$1" "$directory/node/sql"; }
+
 saved_mnesia() { if [ -d "$directory/mnesia" ]; then echo mnesia; else echo rota.backup; fi; }
 
 # The files travel through ejabberd's user, who must own them.
@@ -131,7 +148,7 @@ case $1 in
     trap 'chmod -R u+w "$directory" && rm -r "$directory"' EXIT
     # The backup may be larger than the database is now.
     require_room 'the restore' $((2 * $(du -k --summarize "$directory/$(saved_mnesia)" | total))) "$(mnesia_kb)"
-    sh "$ROTA_DATABASE" restorable "$directory/node/sql"
+    from_backup restorable
     ;;
   collect)
     rm -rf "$directory"
@@ -140,10 +157,11 @@ case $1 in
     if in_compose; then copy_from_container; else copy_from_host; fi
     printf '%s\n' "$installation" >"$directory/node/installation"
     rm -f "$directory/errors" "$directory/list" "$directory/files.tar"
-    sh "$ROTA_DATABASE" dump "$directory/node/sql" "$3"
+    shift 2
+    dump_sql "$@"
     ;;
   restore)
-    sh "$ROTA_DATABASE" restorable "$directory/node/sql"
+    from_backup restorable
     if [ "$(saved_mnesia)" = mnesia ]; then
       restore_files
     else
@@ -153,7 +171,7 @@ case $1 in
     fi
     as_user rm -f "$ROTA_SPOOL/rota.left"
     sync -f "$spool"
-    sh "$ROTA_DATABASE" restore "$directory/node/sql"
+    from_backup restore
     ;;
   *) fail "unknown command $1" ;;
 esac

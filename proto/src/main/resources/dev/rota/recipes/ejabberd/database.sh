@@ -3,6 +3,7 @@
 #   facts                    what the planner needs to know, as NAME=VALUE lines
 #   health                   queries every database through the node
 #   check [DIR SHARED]       saves the node's connection settings and tries the client programs; with DIR, prints each dump's least size in KB
+#   messages SHARED          dumps old archived messages into ROTA_MESSAGES_DIR; with that variable, the next three commands use them
 #   dump DIR SHARED          dumps SQLite files, and database servers if SHARED is "yes"
 #   restorable DIR [SHARED]  fails unless restore has all it needs
 #   restore DIR [SHARED]     replaces the databases with their dumps, and keeps them in ROTA_REPLACED_DIR if that is set; no node may run
@@ -13,7 +14,7 @@
 #   migrate DIR KEY          there: as apply
 #   schema                   there: lists the schemas
 # The commands of a rehearsal also need ROTA_REHEARSAL_LIB and ROTA_SCRATCH.
-# Environment: ROTA_COMMON, ROTA_DATABASE_LIB, ROTA_DATABASE_ERL, ROTA_STATE, ROTA_USER, ROTA_APPLY_SQL, ROTA_SQL_BACKUP.
+# Environment: ROTA_COMMON, ROTA_DATABASE_LIB, ROTA_MESSAGES, ROTA_DATABASE_ERL, ROTA_STATE, ROTA_USER, ROTA_APPLY_SQL, ROTA_SQL_BACKUP.
 #
 # Each database type implements TYPE_connect, _run, _check, _dump, _restorable and _execute. Clients run as ejabberd's user,
 # which socket authentication, TLS keys and SQLite files require, and get the password through the environment.
@@ -22,6 +23,8 @@ set -eu
 . "$ROTA_COMMON"
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
+# shellcheck source-path=SCRIPTDIR source=messages.sh
+. "$ROTA_MESSAGES"
 # shellcheck source=/dev/null
 [ -z "${ROTA_SCRATCH:-}" ] || . "$ROTA_REHEARSAL_LIB"
 
@@ -144,11 +147,13 @@ mysql_run() {
   run_client "$program" --no-defaults --user="$login" --max-allowed-packet=1G "$@"
 }
 
-# mysql_whole FUNCTION [ARGUMENT]...
-mysql_whole() {
+# mysql_portable FUNCTION [ARGUMENT]...
+mysql_portable() {
   if [ "$vendor" = oracle ]; then set -- "$@" --set-gtid-purged=OFF --loose-column-statistics=0; fi
-  "$@" --routines --events --add-drop-database --databases
+  "$@"
 }
+
+mysql_whole() { mysql_portable "$@" --routines --events --add-drop-database --databases; }
 
 mysql_check() {
   require_program "$dumper" "$package"
@@ -319,7 +324,8 @@ dump_database() {
   # The service may be down meanwhile, and the archive's zstd is much faster than pg_dump's gzip.
   archived=yes
   "${type}_connect"
-  "${type}_dump"
+  compare_old_messages
+  if [ -n "$before" ]; then dump_without_old_messages; else "${type}_dump"; fi
   digest <"$dump" >"$dump.sha256"
   cp "$connections" "$directory/connections"
   sync "$dump" "$dump.sha256" "$directory/connections" "$directory"
@@ -330,6 +336,7 @@ check_restorable() {
   belongs_in_backup || return 0
   [ -f "$dump" ] || fail "the backup has no dump of $label. $opt_out"
   [ "$(digest <"$dump")" = "$(cat "$dump.sha256")" ] || fail "the dump of $label is damaged: $dump does not match its checksum"
+  [ ! -f "$dump.newer" ] || [ -s "$(old_messages)" ] || fail "the backup lacks the old messages of $label"
   "${type}_connect"
   "${type}_restorable"
 }
@@ -351,7 +358,8 @@ restore_database() {
   belongs_in_backup || return 0
   "${type}_connect"
   [ -z "${ROTA_REPLACED_DIR:-}" ] || keep_replaced "$id" copy_database
-  if [ "$type" = mysql ]; then database_restore "$dump" 'SET lock_wait_timeout = 60;'; else database_restore "$dump"; fi
+  if [ "$type" = mysql ]; then set -- 'SET lock_wait_timeout = 60;'; fi
+  if [ -f "$dump.newer" ]; then "${type}_restore_parts" "$@"; else database_restore "$dump" "$@"; fi
   echo "restored $label"
 }
 
@@ -472,6 +480,11 @@ case ${1:-}/$# in
     require_connections
     for_each_database check_database
     ;;
+  messages/2)
+    shared=$2
+    require_connections
+    for_each_database save_old_messages
+    ;;
   dump/3)
     require_connections
     for_each_database dump_database
@@ -504,6 +517,6 @@ case ${1:-}/$# in
   load/2) for_each_database load_copy ;;
   schema/1) for_each_database list_schema ;;
   rows/1) for_each_database list_rows ;;
-  *) fail "usage: database facts | health | check [DIR SHARED] | dump DIR SHARED | restorable DIR [SHARED] | restore DIR [SHARED] | apply DIR KEY" \
+  *) fail "usage: database facts | health | check [DIR SHARED] | messages SHARED | dump DIR SHARED | restorable DIR [SHARED] | restore DIR [SHARED] | apply DIR KEY" \
     "| can-rehearse | describe | load DIR | migrate DIR KEY | schema | rows" ;;
 esac

@@ -6,6 +6,7 @@
 #   database        name, connection string or file
 #   secret          PostgreSQL's password file or MySQL's option file
 #   client, dumper  MySQL's programs; optional
+#   only_table      the one table that MySQL dumps; optional
 #   label, opt_out  how messages name the database, and advice after a failed dump; optional
 # To connect in another way, it redefines the next five functions. With ROTA_DATABASE_SERVICE, the clients of that Compose service are used.
 
@@ -174,18 +175,22 @@ postgresql_objects="
   WHERE namespace IN (SELECT oid FROM pg_namespace WHERE nspname = ANY (current_schemas(false)))
     AND NOT EXISTS (SELECT FROM pg_depend WHERE deptype = 'e' AND objid IN (id, (SELECT reltype FROM pg_class WHERE oid = id)))"
 
-# Prints a dump as SQL. Schemas are not dropped, so they are not created again and keep their default privileges, which may be another role's.
+# postgresql_statements FILE [OPTION]...: prints a dump as SQL. The options are for pg_restore.
+# Schemas are not dropped, so they are not created again and keep their default privileges, which may be another role's.
 postgresql_statements() {
   if starts_with "$1" PGDMP; then
     contents=$(pg_restore --list "$1") || return
     printf '%s\n' "$contents" | sed -E '/^[0-9; ]+(SCHEMA|(ACL|COMMENT) - SCHEMA|DEFAULT ACL) /d' |
-      pg_restore --use-list=/dev/stdin --file=- "$1"
+      pg_restore --use-list=/dev/stdin --file=- "$@"
   else
     LC_ALL=C sed -E '/^COPY .* FROM stdin;$/,/^\\\.$/b
       /^ALTER DEFAULT PRIVILEGES FOR ROLE .*;$/d'"
       s/^CREATE SCHEMA ([^']*);\$/DO 'BEGIN IF to_regnamespace(''\\1'') IS NULL THEN & END IF; END';/" "$1"
   fi
 }
+
+# Prints what a restore loads. A caller whose dump has several files redefines it.
+postgresql_script() { postgresql_statements "$1"; }
 
 # One transaction, committed only if the whole dump was read. To skip the restore, BEFORE prints "restored" and quits.
 postgresql_restore() {
@@ -197,9 +202,9 @@ postgresql_restore() {
       printf '%s\n' 'BEGIN;' "$2" "SET LOCAL lock_timeout = '60s'; SET LOCAL client_min_messages = error;
         SELECT format('DROP %s IF EXISTS %s $dependents', kind, string_agg(name, ', ')) FROM ($postgresql_objects) o
         GROUP BY step, kind ORDER BY step \\gexec"
-      postgresql_statements "$1" && printf '%s\n' "$3" "COMMIT; RESET ALL; SELECT 'restored';"
+      postgresql_script "$1" && printf '%s\n' "$3" "COMMIT; RESET ALL; SELECT 'restored';"
       # Clients from version 17 on set a parameter that older servers reject.
-    } | sed '1,50{/^SET transaction_timeout = 0;$/d;}' | database_sql | grep -x restored >/dev/null
+    } | LC_ALL=C sed '/^COPY /,/^\\\.$/!{/^SET transaction_timeout = 0;$/d;}' | database_sql | grep -x restored >/dev/null
   ) || fail "cannot restore $(database_label): $problem"
 }
 
@@ -208,7 +213,7 @@ postgresql_restore() {
 mysql_export() {
   case " $* " in *" --lock-tables "*) ;; *) set -- --single-transaction "$@" ;; esac
   mysql_run "${dumper:-mysqldump}" --quick --default-character-set=utf8mb4 --comments --no-tablespaces --hex-blob \
-    --ignore-table="$database.rota_restore" "$@" -- "$database"
+    --ignore-table="$database.rota_restore" "$@" -- "$database" ${only_table:+"$only_table"}
 }
 
 # Not atomic, but it can be repeated. Only a privileged account may create a view or trigger for another, such as root.

@@ -68,7 +68,7 @@ final class ArchiveOperations {
         JnaLibrary.locate(job.data());
         try {
             return switch (job.operation()) {
-                case PRECOPY -> precopy(Instant.now().minus(SETTLING), MIN_PRECOPY_BYTES);
+                case PRECOPY -> precopy(Instant.now().minus(settling()), MIN_PRECOPY_BYTES);
                 case CREATE, CREATE_UNRECORDED -> create();
                 case VERIFY -> verify();
                 case COMPARE_DIGEST -> compareDigest();
@@ -96,6 +96,16 @@ final class ArchiveOperations {
 
     private ActionFailure unrestorable(StepCode code, BadArchiveException cause) {
         return new ActionFailure(code, "backup " + archive + " cannot be restored: " + cause.getMessage());
+    }
+
+    /** No product writes to the agent's own directory, and an earlier action has finished its files there. */
+    private Duration settling() throws IOException {
+        for (Path path : job.paths()) {
+            if (!path.toRealPath().startsWith(job.data().toRealPath())) {
+                return SETTLING;
+            }
+        }
+        return Duration.ZERO;
     }
 
     /** Makes a {@link Precopy} in its empty directory. The result has no files if there are too few bytes to copy. */

@@ -46,10 +46,12 @@ public record RestoreLayout(StepContext context) {
         return context.values().asMap().getOrDefault(Values.HOP_ID, "").endsWith(".back");
     }
 
-    /** Whether the step's hop will back this node up after its stop, and restores nothing. */
+    /** Whether the step's hop will back this node up during its outage, and restores nothing. */
     boolean precedesStoppedBackup() {
         Map<String, String> values = context.values().asMap();
-        return Values.STOPPED_BACKUP.equals(values.get(Values.HOP_BACKUP))
+        String backup = values.getOrDefault(Values.HOP_BACKUP, "");
+        boolean repeated = !backup.isEmpty() && "full-stop".equals(values.get(Values.HOP_MODE));
+        return (backup.equals(Values.STOPPED_BACKUP) || repeated)
                 && values.getOrDefault(Values.HOP_RESTORE, "").isEmpty()
                 && !undoesTurn();
     }
