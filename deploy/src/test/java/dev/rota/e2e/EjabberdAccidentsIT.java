@@ -147,7 +147,20 @@ class EjabberdAccidentsIT {
 
     @Test
     @Order(5)
-    void aJoinKeepsTheTablesOnlyIfThePeerWasEmptied() throws IOException, InterruptedException {
+    void aNodeThatIsToBeRestoredTakesNoWriteFromEjabberdctl() throws IOException, InterruptedException {
+        String phase = "rota-agent try ejabberd --config /etc/rota/agent.yaml --set hop.restore=yes --yes --phase ";
+        String register = "ejabberdctl register provisioned localhost secret";
+
+        hosts.sh("n3", phase + "drain");
+        assertThat(hosts.sh("n3", "! " + register)).contains("Rota is rolling this node back");
+        hosts.sh("n3", phase + "undrain");
+
+        assertThat(hosts.sh("n3", register)).contains("successfully registered");
+    }
+
+    @Test
+    @Order(6)
+    void aNodeDoesNotJoinAPeerThatWasEmptied() throws IOException, InterruptedException {
         String leave = "systemctl stop ejabberd; install -o ejabberd /dev/null /var/lib/ejabberd/rota.left";
         String join = "rota-agent try ejabberd --config /etc/rota/agent.yaml --phase join"
                 + " --set peer.member=ejabberd@n1 --yes";
@@ -162,8 +175,8 @@ class EjabberdAccidentsIT {
         hosts.sh("n3", leave);
         hosts.sh("n2", "systemctl stop ejabberd");
         hosts.sh("n1", DELETE_DATABASE + "; systemctl start ejabberd");
-        hosts.sh("n3", join);
-        assertThat(hosts.sh("n3", copies)).isNotEmpty();
+        assertThat(hosts.sh("n3", "! " + join + " 2>&1")).contains("no longer has the database that this node left");
+        hosts.sh("n3", "grep latecomer /var/lib/ejabberd/passwd.*");
     }
 
     private void enrol(String node, String token) throws IOException, InterruptedException {

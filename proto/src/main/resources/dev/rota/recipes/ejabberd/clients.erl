@@ -22,11 +22,22 @@ EndSessions = fun() ->
     [ejabberd_c2s:cast(Pid, stop) || Pid <- Left],
     Eventually(30000, fun() -> not lists:any(fun erlang:is_process_alive/1, Left) end)
 end,
+%% Provisioning scripts write through ejabberdctl, which needs no listener.
+RefuseCommand = fun
+    (Status, [Name | _]) when Name =:= "stop"; Name =:= "backup"; Name =:= "list_cluster" -> Status;
+    (Status, _) ->
+        case persistent_term:get(rota_disconnected, false) of
+            true -> io:format("Rota is rolling this node back to a backup, which would discard any change.~n"), {stop, 1};
+            false -> Status
+        end
+end,
 case Command of
     "close" -> Close();
     %% A closed listener leaves its connections open: those of other servers, of components and of the HTTP API too.
     "disconnect" ->
         Close(),
+        persistent_term:put(rota_disconnected, true),
+        ejabberd_hooks:add(ejabberd_ctl_process, RefuseCommand, 10),
         Ports = [Port || {Port, _, _} <- Listeners],
         [catch gen_tcp:shutdown(Socket, read_write) || Socket <- erlang:ports(), erlang:port_info(Socket, name) =:= {name, "tcp_inet"},
             {ok, {_, Port}} <- [inet:sockname(Socket)], lists:member(Port, Ports)],
@@ -46,5 +57,6 @@ case Command of
         lists:foreach(DeliverStored, Users);
     "open" ->
         [supervisor:restart_child(ejabberd_listener, Endpoint) || Endpoint <- Listeners],
+        persistent_term:erase(rota_disconnected),
         persistent_term:erase(rota_drained)
 end.

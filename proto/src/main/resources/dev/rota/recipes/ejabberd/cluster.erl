@@ -99,13 +99,15 @@ case Command of
         SameSpool(),
         RequirePeer(),
         JoinUnlessMember();
-    %% Offline: like join, but it changes nothing unless the peer still has the database that this node left.
+    %% Offline: like join, but it changes nothing unless the peer still has the database that this node left. An interrupted copy leaves no cookie.
     "return" ->
         SameSpool(),
         RequirePeer(),
-        case StoredCookie() =:= [rpc:call(Other, mnesia, table_info, [schema, cookie], 10000)] of
-            true -> JoinUnlessMember();
-            false -> Say("unproven", [])
+        Cookie = rpc:call(Other, mnesia, table_info, [schema, cookie], 10000),
+        case StoredCookie() of
+            [Cookie] -> JoinUnlessMember();
+            [] -> Say("unproven", []);
+            _ -> Fail("~s no longer has the database that this node left, and joining it would erase this node's tables; restore ~s, or abort and see rota recover", [Other, Other])
         end;
     "joined" ->
         Serves(node()) orelse Fail("ejabberd is not started on ~s", [node()]),
