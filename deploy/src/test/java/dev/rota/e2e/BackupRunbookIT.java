@@ -50,6 +50,10 @@ class BackupRunbookIT {
             runbook.shell("rota-coordinator issue operator eve --role admin --data " + rota.data() + " --out " + eve
                             + " && rota identities revoke eve --reason left")
                     .orThrow("revoke");
+            runbook.shell("rota identities revoke retired --kind agent --reason sold")
+                    .orThrow("revoke");
+            await().atMost(Scene.LONG)
+                    .until(() -> !runbook.shell("find " + directory + " -name revocations -exec grep -l retired {} +").output().isBlank());
             // The agents see a term that the backup does not have.
             rota.killCoordinator();
             runbook.shell("rota-coordinator raise-term --config " + runbook.config("demo") + " 5000")
@@ -79,6 +83,7 @@ class BackupRunbookIT {
             runbook.shell("eval \"$(rota tokens create --operator eve --role viewer) --replace --identity " + eve
                             + "\" && rota identities list --identity " + eve)
                     .orThrow("admit again");
+            assertThat(runbook.shell("rota identities list").output()).containsPattern("retired .*revoked");
             assertThat(runbook.run("rota status")).contains("restored from a backup");
             await().atMost(Scene.LONG).until(() -> state(rota).matches("held|paused"));
             assertThat(runbook.run("rota why").replaceAll("\\s+", " ")).contains("which is not in the journal");

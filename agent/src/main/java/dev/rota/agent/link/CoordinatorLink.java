@@ -231,6 +231,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             hello.addAllRecipeRevisions(jobs.subjects().digests());
             hello.addAllOpenSteps(jobs.open())
                     .setHistory(jobs.history())
+                    .setRevocations(RevokedNodes.read(jobs.subjects().product().places().revocations()))
                     .setCopiesBackups(jobs.backups().copies().isPresent());
             jobs.subjects()
                     .commands()
@@ -356,6 +357,10 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                 }
                 if (!terms.admit(message.getHeartbeatAck().getTerm())) {
                     from.end("its term " + message.getHeartbeatAck().getTerm() + " is stale");
+                } else if (message.getHeartbeatAck().hasRevocations()) {
+                    RevokedNodes.add(
+                            steps.subjects().product().places().revocations(),
+                            message.getHeartbeatAck().getRevocations());
                 }
             }
             case BODY_NOT_SET -> LOG.debug("{} sent a message this version does not know", coordinator);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.port;
 
+import java.util.Map;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
@@ -65,6 +66,9 @@ public interface AgentEvents {
 
     /** A rehearsal has ended. Its texts have not been checked against the limits. */
     default void rehearsalResult(String node, RehearsalResult result) {}
+
+    /** The time of each node's latest revocation, in milliseconds since the epoch, for the agents to remember. */
+    Map<String, Long> revocations();
 
     /** The term that goes into welcomes and heartbeat answers. */
     long term();

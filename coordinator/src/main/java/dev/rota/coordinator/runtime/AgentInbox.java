@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.coordinator.runtime.access.NodeRevocations;
+import java.util.Map;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.coordinator.runtime.agents.AgentQueries;
@@ -41,6 +43,7 @@ final class AgentInbox implements AgentEvents {
     private final Dispatcher dispatcher;
     private final CommandExecutor commands;
     private final RehearsalDispatcher rehearsals;
+    private final NodeRevocations revocations;
     private final Runnable reconcile;
     private final Executor loop;
 
@@ -54,6 +57,7 @@ final class AgentInbox implements AgentEvents {
             Dispatcher dispatcher,
             CommandExecutor commands,
             RehearsalDispatcher rehearsals,
+            NodeRevocations revocations,
             Runnable reconcile,
             Executor loop) {
         this.replica = replica;
@@ -65,6 +69,7 @@ final class AgentInbox implements AgentEvents {
         this.dispatcher = dispatcher;
         this.commands = commands;
         this.rehearsals = rehearsals;
+        this.revocations = revocations;
         this.reconcile = reconcile;
         this.loop = loop;
     }
@@ -72,6 +77,11 @@ final class AgentInbox implements AgentEvents {
     @Override
     public long term() {
         return replica.term();
+    }
+
+    @Override
+    public Map<String, Long> revocations() {
+        return revocations.known();
     }
 
     @Override
@@ -86,6 +96,7 @@ final class AgentInbox implements AgentEvents {
 
     @Override
     public void connected(String node, Hello hello) {
+        revocations.reported(node, hello.getRevocations().getNodesMap());
         dispatcher.greeted(node, hello);
         commands.greeted(node, hello);
         nodes.connected(node, hello);

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.coordinator.runtime.access.AccessRecords;
+import dev.rota.coordinator.runtime.access.NodeRevocations;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -329,6 +331,7 @@ public final class Coordinator implements AutoCloseable {
                 dispatcher,
                 commands,
                 rehearsals,
+                new NodeRevocations(new AccessRecords(state, proposer, members)),
                 reconcile,
                 post);
         this.silentAgents = new SilentAgentMonitor(state, agents, proposer, clock);

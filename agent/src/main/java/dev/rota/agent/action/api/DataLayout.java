@@ -32,6 +32,11 @@ public record DataLayout(Path data) {
         return data.resolve("role");
     }
 
+    /** The file with the revocations of nodes that a coordinator has announced. */
+    public Path revocations() {
+        return data.resolve("revocations");
+    }
+
     /** The file with the last answer of the query {@code shard}. */
     public Path shard() {
         return data.resolve("shard");

@@ -15,8 +15,8 @@ final class NextSteps {
     /** Prints the advice; {@code lost} describes the changes that the state may lack. */
     static void print(PrintWriter out, ConfigOutline config, CoordinatorState state, String lost) {
         out.println();
-        out.println(lost + " are lost: rollouts, releases, nodes, windows, freezes, approvals, audit events and");
-        out.println("revocations. All join tokens were deleted.");
+        out.println(lost + " are lost: rollouts, releases, nodes, windows, freezes, approvals and audit events.");
+        out.println("All join tokens were deleted. The agents report the revocations of nodes when they connect.");
         state.registry()
                 .access()
                 .revocationOf(Principal.ALL_OPERATORS)
@@ -53,7 +53,7 @@ final class NextSteps {
         out.println();
         out.println("Next:");
         out.println("  - Start the coordinator, and wait until 'rota status' shows every agent as connected.");
-        out.println("  - Repeat lost revocations of nodes ('rota identities revoke'), then the other lost changes.");
+        out.println("  - Repeat the lost changes.");
         out.println("  - Run 'rota doctor' for each cluster, then 'rota hold --release'.");
         if (!config.peers().isEmpty()) {
             out.println(

@@ -26,19 +26,17 @@ import java.util.UUID;
  * running rollout must also be resumed. A turn in progress continues only if the agents' histories match the rollout.
  */
 final class RecoveryHold {
-    private static final String PROGRAM = "rota-coordinator ";
-
     private RecoveryHold() {}
 
     /** Applies the hold for a command of this program, which {@code cause} describes to operators, and revokes all operators but the kept ones. */
     static JournalState apply(
             JournalState before, String command, String coordinator, String cause, List<String> kept, Instant time) {
-        String by = PROGRAM + command;
+        String by = GlobalPause.RECOVERY + command;
         Instant now = time.truncatedTo(ChronoUnit.MILLIS);
         String earlier = before.state()
                 .calendar()
                 .globalPause()
-                .filter(pause -> !pause.by().startsWith(PROGRAM))
+                .filter(pause -> !pause.followsRecovery())
                 .map(pause -> "; before that, " + pause.sentence())
                 .orElse("");
         JournalState state = decide(before, new Entry.AllHeld("", new GlobalPause(cause + earlier, by, now)));

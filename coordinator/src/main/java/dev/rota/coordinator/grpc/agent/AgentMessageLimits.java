@@ -1,5 +1,7 @@
 package dev.rota.coordinator.grpc.agent;
 
+import dev.rota.coordinator.security.Names;
+import java.util.Set;
 import com.google.protobuf.Timestamp;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Phase;
@@ -81,6 +83,8 @@ final class AgentMessageLimits {
         hello.getRecipeRevisionsList().forEach(digest -> text("hello.recipe_revisions", digest, WORD));
         count("hello.commands", hello.getCommandsCount(), CommandDefinition.MAX_COMMANDS);
         hello.getCommandsList().forEach(command -> text("hello.commands.name", command.getName(), WORD));
+        Set<String> revoked = hello.getRevocations().getNodesMap().keySet();
+        require(revoked.stream().allMatch(Names::valid), "hello.revocations has an invalid name");
         text("hello.boot_id", hello.getBootId(), WORD);
         text("hello.instance", hello.getInstance(), WORD);
         count("hello.open_steps", hello.getOpenStepsCount(), 64);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.grpc.agent;
 
+import java.util.Map;
 import dev.rota.coordinator.grpc.transport.LeaderRedirect;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.coordinator.port.Leadership;
@@ -37,6 +38,7 @@ final class AgentStream implements StreamObserver<AgentMessage> {
     private volatile boolean ended;
     private volatile String instance = "";
     private volatile List<String> announced = List.of();
+    private Map<String, Long> announcedRevocations = Map.of();
     private boolean greeted;
     private int backlog;
 
@@ -192,10 +194,13 @@ final class AgentStream implements StreamObserver<AgentMessage> {
     }
 
     private void acknowledge(long sequence) {
-        HeartbeatAck ack = HeartbeatAck.newBuilder()
-                .setSequence(sequence)
-                .setTerm(events.term())
-                .build();
+        HeartbeatAck.Builder ack =
+                HeartbeatAck.newBuilder().setSequence(sequence).setTerm(events.term());
+        Map<String, Long> revocations = events.revocations();
+        if (!revocations.equals(announcedRevocations)) {
+            announcedRevocations = revocations;
+            ack.getRevocationsBuilder().putAllNodes(revocations);
+        }
         send(CoordinatorMessage.newBuilder().setHeartbeatAck(ack).build());
     }
 

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.runtime.access;
 
+import dev.rota.coordinator.domain.calendar.GlobalPause;
+import java.util.Optional;
+import java.time.Instant;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.KnownCertificate;
@@ -35,6 +38,15 @@ public final class AccessRecords {
 
     public Access get() {
         return state.get().registry().access();
+    }
+
+    /** When the coordinator was restored or recovered; empty once the hold that follows is released. */
+    public Optional<Instant> recoveredAt() {
+        return state.get()
+                .calendar()
+                .globalPause()
+                .filter(GlobalPause::followsRecovery)
+                .map(GlobalPause::at);
     }
 
     /** Runs a transaction, in which {@link #put} may be called. */

@@ -105,6 +105,12 @@ public final class EnrollmentService {
                         throw new Refusal(Refusal.Kind.DENIED, "the certificate of " + caller + " has expired");
                     }
                     IdentityService.requireNotRevoked(records.get(), known);
+                    // A new certificate would escape a revocation that another agent has yet to report.
+                    if (caller instanceof Identity.Agent && records.recoveredAt().isPresent()) {
+                        throw new Refusal(
+                                Refusal.Kind.REFUSED,
+                                "no node's certificate is renewed until the hold after the restore is released");
+                    }
                     Issuer.Grant grant = issuer.grant(caller, current.getPublicKey(), "", records.get());
                     records.put("", records.get().with(grant.certificate()));
                     return grant;

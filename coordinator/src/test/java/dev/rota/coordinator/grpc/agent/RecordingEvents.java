@@ -1,5 +1,6 @@
 package dev.rota.coordinator.grpc.agent;
 
+import java.util.Map;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Heartbeat;
@@ -22,6 +23,11 @@ public final class RecordingEvents implements AgentEvents {
     @Override
     public Optional<String> admit(String node, Hello hello) {
         return refusal;
+    }
+
+    @Override
+    public Map<String, Long> revocations() {
+        return Map.of();
     }
 
     @Override
