@@ -56,6 +56,7 @@ public final class ScriptCodec {
                 .setDueFromUs(TimeCodec.micros(s.dueFrom()))
                 .setPausedBy(s.pausedBy())
                 .setMissed(s.missed())
+                .setLosslessDefault(s.losslessDefault())
                 .build();
     }
 
@@ -66,7 +67,8 @@ public final class ScriptCodec {
                 TimeCodec.instant(r.getSubmittedAtUs()),
                 TimeCodec.instant(r.getDueFromUs()),
                 r.getPausedBy(),
-                r.getMissed());
+                r.getMissed(),
+ r.getLosslessDefault());
     }
 
     public static StandingScriptsRecord encode(SortedMap<String, StandingScript> all) {

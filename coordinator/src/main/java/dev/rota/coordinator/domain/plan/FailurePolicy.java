@@ -34,7 +34,7 @@ public record FailurePolicy(int retries, Duration backoff, Then then) {
         }
     }
 
-    private FailurePolicy then(Then other) {
+    public FailurePolicy then(Then other) {
         return new FailurePolicy(retries, backoff, other);
     }
 

@@ -155,9 +155,18 @@ public final class ClusterConfig {
                 .cluster(cluster)
                 .filter(c -> ComposeProducts.isGeneric(c.recipe()))
                 .isPresent();
-        return generic && featureLevel.getAsInt() >= FeatureLevel.KEPT_WRITES
+        return generic && keepsWrites()
                 ? configured.orOnFailure(FailurePolicy.Then.ROLLBACK_LOSSLESS)
                 : configured;
+    }
+
+    public Optional<FailurePolicy.Then> defaultOnFailure(String cluster) {
+        return defaults(cluster).onFailure();
+    }
+
+    /** Whether the journal can store the failure policy that loses no write. */
+    public boolean keepsWrites() {
+        return featureLevel.getAsInt() >= FeatureLevel.KEPT_WRITES;
     }
 
     /** Whether the journal has the accounts of the people who sign in through the identity provider. */

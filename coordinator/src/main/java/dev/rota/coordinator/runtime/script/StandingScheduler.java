@@ -78,7 +78,7 @@ public final class StandingScheduler {
 
     private void serve(StandingScript standing, Opening opening) {
         Instant now = clock.now();
-        Script script = standing.script().once(opening.from().toString());
+        Script script = scripts.toRun(standing).once(opening.from().toString());
         Optional<Run> earlier = state.get().runs().blocking(standing.name());
         boolean open =
                 RunAdmission.admission(state.get().calendar(), script, now).open(now)

@@ -60,7 +60,7 @@ public final class StandingScripts {
                             clock.now(),
                             due,
                             before.map(StandingScript::pausedBy).orElse(""),
-                            before.map(StandingScript::missed).orElse("")));
+                            before.map(StandingScript::missed).orElse(""), config.keepsWrites()));
         });
     }
 
@@ -84,6 +84,10 @@ public final class StandingScripts {
                 () -> Optional.ofNullable(state.get().requests().get(requestId)),
                 () -> proposer.propose(
                         new Entry.StandingChanged(requestId, find(name).name(), Optional.empty())));
+    }
+
+    Script toRun(StandingScript standing) {
+        return standing.toRun(config::defaultOnFailure);
     }
 
     /** Includes an opening that is open now. */

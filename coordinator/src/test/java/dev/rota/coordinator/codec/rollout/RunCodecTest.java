@@ -170,7 +170,7 @@ class RunCodecTest {
     void snapshotsHaveStandingScriptsAndCleanUps() {
         Script weekly = ScriptCodec.address(
                 new Script("sunday", "", "", "night", EVERYTHING.steps(), List.of(announce("over")), true));
-        StandingScript standing = new StandingScript(weekly, "ann", AT, AT.plusSeconds(5), "bob", "missed");
+        StandingScript standing = new StandingScript(weekly, "ann", AT, AT.plusSeconds(5), "bob", "missed", true);
         Run run = new Run(
                 "sunday-7",
                 weekly,
