@@ -67,7 +67,7 @@ class PackagedSqlIT {
         assertUpgraded("full-stop");
         List<String> kept = new ArrayList<>();
         for (String node : cluster.product().nodes()) {
-            cluster.sh(node, "find /var/lib/rota-agent -name '*.bulk-*' -o -name messages -o -name precopy")
+            cluster.sh(node, "find /var/lib/rota-agent -name '*.bulk-*' -o -path '*private/messages' -o -name .precopy")
                     .lines()
                     .forEach(kept::add);
         }

@@ -68,7 +68,7 @@ final class ArchiveOperations {
         JnaLibrary.locate(job.data());
         try {
             return switch (job.operation()) {
-                case PRECOPY -> precopy(Instant.now().minus(settling()), MIN_PRECOPY_BYTES);
+                case PRECOPY -> precopy(Instant.now().minus(SETTLING), MIN_PRECOPY_BYTES);
                 case CREATE, CREATE_UNRECORDED -> create();
                 case VERIFY -> verify();
                 case COMPARE_DIGEST -> compareDigest();
@@ -98,19 +98,20 @@ final class ArchiveOperations {
         return new ActionFailure(code, "backup " + archive + " cannot be restored: " + cause.getMessage());
     }
 
-    /** No product writes to the agent's own directory, and an earlier action has finished its files there. */
-    private Duration settling() throws IOException {
+    /** Whether all paths are in the agent's data directory, where only the recipe's earlier actions have written. */
+    private boolean onlyOwnFiles() throws IOException {
         for (Path path : job.paths()) {
             if (!path.toRealPath().startsWith(job.data().toRealPath())) {
-                return SETTLING;
+                return false;
             }
         }
-        return Duration.ZERO;
+        return true;
     }
 
     /** Makes a {@link Precopy} in its empty directory. The result has no files if there are too few bytes to copy. */
     Result precopy(Instant settled, long minBytes) throws IOException, InterruptedException, ActionFailure {
-        PrecopyWriter files = new PrecopyWriter(job.paths(), settled);
+        boolean own = onlyOwnFiles();
+        PrecopyWriter files = new PrecopyWriter(job.paths(), own ? Instant.now() : settled, own);
         if (files.bytes() < minBytes) {
             return new Result("", 0);
         }

@@ -50,8 +50,9 @@ final class PrecopyWriter {
      * Measures the files, and syncs their file systems.
      *
      * @param settled files that changed later are left out; it must precede the present by more than the resolution of file times
+     * @param finished no program has the files open, so any file system shows their changes
      */
-    PrecopyWriter(List<Path> paths, Instant settled) throws IOException, InterruptedException {
+    PrecopyWriter(List<Path> paths, Instant settled, boolean finished) throws IOException, InterruptedException {
         this.paths = paths;
         this.source = new BackupSource(paths);
         this.settled = settled;
@@ -68,7 +69,7 @@ final class PrecopyWriter {
             }
         });
         for (Map.Entry<Object, Path> place : places.entrySet()) {
-            if (RELIABLE.contains(fileSystemType(place.getValue()))) {
+            if (finished || RELIABLE.contains(fileSystemType(place.getValue()))) {
                 FileSystemSync.sync(place.getValue());
                 devices.add(place.getKey());
                 bytes += sizes.getOrDefault(place.getKey(), 0L);
