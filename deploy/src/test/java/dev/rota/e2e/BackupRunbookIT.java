@@ -53,7 +53,9 @@ class BackupRunbookIT {
             runbook.shell("rota identities revoke retired --kind agent --reason sold")
                     .orThrow("revoke");
             await().atMost(Scene.LONG)
-                    .until(() -> !runbook.shell("find " + directory + " -name revocations -exec grep -l retired {} +").output().isBlank());
+                    .until(() -> !runbook.shell("find " + directory + " -name revocations -exec grep -l retired {} +")
+                            .output()
+                            .isBlank());
             // The agents see a term that the backup does not have.
             rota.killCoordinator();
             runbook.shell("rota-coordinator raise-term --config " + runbook.config("demo") + " 5000")

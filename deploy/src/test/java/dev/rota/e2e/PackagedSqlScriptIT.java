@@ -255,7 +255,8 @@ class PackagedSqlScriptIT {
                     DELETE FROM archive; DELETE FROM counter;
                     INSERT INTO counter VALUES (0), (1), (2), (3), (4), (5), (6), (7), (8), (9);
                     %s FROM counter a, counter b, counter c, counter d;
-                    """.formatted(insert.formatted("a.n + b.n * 10 + c.n * 100 + d.n * 1000", "'\\\\.\n\tKöln 😀 old'")));
+                    """.formatted(
+                            insert.formatted("a.n + b.n * 10 + c.n * 100 + d.n * 1000", "'\\\\.\n\tKöln 😀 old'")));
             node.sh(database + "messages yes; systemctl stop ejabberd");
             node.sql("chat", insert.formatted("9000000000000000", "'new'") + ";" + change);
             String expected = node.sh(all);

@@ -91,13 +91,6 @@ public final class PlanSummary {
         return !change.getService().isEmpty() && change.getFrom().equals(change.getTo());
     }
 
-    /** The Compose mounts that a rollback replaces; empty if there are none. */
-    public static String mounts(Plan plan) {
-        return plan.getReplacedMountsCount() == 0
-                ? ""
-                : "a rollback replaces the content of " + String.join(", ", plan.getReplacedMountsList());
-    }
-
     /** The expected duration. */
     public static String duration(Plan plan) {
         if (plan.getEstimateMs() == 0) {

@@ -76,6 +76,11 @@ public final class RollbackStatement {
     }
 
     private static String ofRestore(Plan plan) {
+        List<String> unaccepted = DataStatement.unaccepted(plan);
+        if (!unaccepted.isEmpty()) {
+            return "not promised: the backup does not cover " + String.join(", ", unaccepted)
+                    + "; back that up yourself, because a rollback of the rest needs 'rota data accept'";
+        }
         return plan.getUnrestoredCount() == 0
                 ? "possible only from the backup, which loses the data written since"
                 : "only in part: it does not restore " + String.join(", ", plan.getUnrestoredList())

@@ -231,7 +231,8 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             hello.addAllRecipeRevisions(jobs.subjects().digests());
             hello.addAllOpenSteps(jobs.open())
                     .setHistory(jobs.history())
-                    .setRevocations(RevokedNodes.read(jobs.subjects().product().places().revocations()))
+                    .setRevocations(
+                            RevokedNodes.read(jobs.subjects().product().places().revocations()))
                     .setCopiesBackups(jobs.backups().copies().isPresent());
             jobs.subjects()
                     .commands()

@@ -178,6 +178,7 @@ final class ObservationRun {
                             .limit(MAX_PROBLEMS - seen.getWarningsCount())
                             .toList())
                     .addAllAddOns(survey.addOns())
+                    .addAllPlaces(survey.places())
                     .setBackups(BackupStore.inventory(contexts.places(), contexts.node(), survey.mounts()))
                     .setDataVersion(data.get());
             RollbackSurvey releases = rollback.get();

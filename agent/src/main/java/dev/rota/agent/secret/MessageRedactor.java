@@ -197,6 +197,10 @@ public final class MessageRedactor {
         }
         b.getHotFixesBuilderList()
                 .forEach(fix -> fix.setName(secrets.name(fix.getName())).setDigest(secrets.name(fix.getDigest())));
+        b.getPlacesBuilderList()
+                .forEach(place -> place.setState(secrets.name(place.getState()))
+                        .setName(secrets.name(place.getName()))
+                        .setDetail(secrets.name(place.getDetail())));
         b.getAddOnsBuilderList()
                 .forEach(addOn ->
                         addOn.setName(secrets.name(addOn.getName())).setNewest(secrets.name(addOn.getNewest())));

@@ -9,6 +9,7 @@ import dev.rota.cli.command.admin.AddNodeCommand;
 import dev.rota.cli.command.admin.AuditCommand;
 import dev.rota.cli.command.admin.BackupsCommand;
 import dev.rota.cli.command.admin.CoordinatorsCommand;
+import dev.rota.cli.command.admin.DataCommand;
 import dev.rota.cli.command.admin.DoctorCommand;
 import dev.rota.cli.command.admin.ModulesCommand;
 import dev.rota.cli.command.admin.NodesCommand;
@@ -93,6 +94,7 @@ public final class Rota {
             "why",
             "recover",
             "rollback",
+            "data",
             "doctor",
             "notifications",
             "audit",
@@ -180,6 +182,7 @@ public final class Rota {
                         new ReviewCommand(),
                         new WithdrawCommands.Withdraw(),
                         new WithdrawCommands.Remove());
+            case "data" -> group(new DataCommand(), new DataCommand.Accept(), new DataCommand.Revoke());
             case "upgrade" -> new UpgradeCommand();
             case "plan" ->
                 group(

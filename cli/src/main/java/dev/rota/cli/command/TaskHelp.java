@@ -39,6 +39,7 @@ final class TaskHelp {
                     "Follow and recover",
                     "recover chat",
                     "rollback chat",
+                    "data accept chat /srv/uploads",
                     "rollouts watch chat",
                     "why chat",
                     "logs chat --node n2",

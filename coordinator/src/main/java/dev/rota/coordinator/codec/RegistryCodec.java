@@ -5,6 +5,7 @@ import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.ledger.Registry;
+import dev.rota.wire.journal.registry.v1.AcceptedDataRecord;
 import dev.rota.wire.journal.registry.v1.HopFailureRecord;
 import dev.rota.wire.journal.registry.v1.RegistryChangeRecord;
 import dev.rota.wire.journal.registry.v1.ReleaseWatchRecord;
@@ -51,6 +52,10 @@ final class RegistryCodec {
         ReleaseRecordsCodec.diff(before.releases(), after.releases(), b);
         Deltas.diff(before.watches(), after.watches(), b::addRemovedWatches)
                 .forEach((cluster, watch) -> b.putWatches(cluster, encode(watch)));
+        Deltas.diff(before.acceptedData(), after.acceptedData(), b::addRemovedAcceptedData)
+                .forEach((cluster, names) -> b.putAcceptedData(
+                        cluster,
+                        AcceptedDataRecord.newBuilder().addAllNames(names).build()));
         return b.build();
     }
 
@@ -81,6 +86,14 @@ final class RegistryCodec {
             after = after.withHopFailures(change.getHopFailures().getFailuresList().stream()
                     .map(RegistryCodec::decode)
                     .toList());
+        }
+        for (String cluster : change.getRemovedAcceptedDataList()) {
+            after = after.withAcceptedData(cluster, List.of());
+        }
+        for (Map.Entry<String, AcceptedDataRecord> accepted :
+                change.getAcceptedDataMap().entrySet()) {
+            after = after.withAcceptedData(
+                    accepted.getKey(), accepted.getValue().getNamesList());
         }
         Map<String, ReleaseWatch> watches = new TreeMap<>();
         change.getWatchesMap().forEach((cluster, watch) -> watches.put(cluster, decode(watch)));

@@ -22,7 +22,7 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Drift;
 import dev.rota.coordinator.plan.PlanBasis;
-import dev.rota.coordinator.plan.PlannedMounts;
+import dev.rota.coordinator.plan.data.DataInventory;
 import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
 import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
@@ -571,7 +571,7 @@ public final class RolloutHistory {
         String from = state.plan().from().toString();
         String limit =
                 hops.stream().anyMatch(d -> d.hop().rollbackPath().needsMix()) ? ", while a member keeps " + from : "";
-        List<String> unrestored = PlannedMounts.unrestored(state.plan());
+        List<String> unrestored = DataInventory.unrestored(state.plan());
         return switch (verdict.reversibility()) {
             case REVERSIBLE ->
                 evidence(state, hops, missed)

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.port;
 
-import java.util.Map;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
@@ -12,6 +11,7 @@ import dev.rota.wire.agent.v1.ReplacedDataResult;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import dev.rota.wire.agent.v1.TestAccountResult;
+import java.util.Map;
 import java.util.Optional;
 
 /**

@@ -1,9 +1,8 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.coordinator.runtime.access.NodeRevocations;
-import java.util.Map;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.port.AgentEvents;
+import dev.rota.coordinator.runtime.access.NodeRevocations;
 import dev.rota.coordinator.runtime.agents.AgentQueries;
 import dev.rota.coordinator.runtime.agents.LiveNodes;
 import dev.rota.coordinator.runtime.agents.ObservationRounds;
@@ -25,6 +24,7 @@ import dev.rota.wire.agent.v1.ReplacedDataResult;
 import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import dev.rota.wire.agent.v1.TestAccountResult;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.coordinator.runtime.access.AccessRecords;
-import dev.rota.coordinator.runtime.access.NodeRevocations;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -28,6 +26,8 @@ import dev.rota.coordinator.port.StepLogs;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.port.release.ReleaseSources;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.runtime.access.AccessRecords;
+import dev.rota.coordinator.runtime.access.NodeRevocations;
 import dev.rota.coordinator.runtime.agents.AgentQueries;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.script;
 
-import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.contract.OperationKind;
-import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
-import java.util.function.Function;
-import java.util.Optional;
+import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * A script that runs once in each opening of its window.
@@ -18,7 +18,13 @@ import java.time.Instant;
  * @param losslessDefault whether it was submitted since a Compose upgrade's default has been a rollback that loses nothing
  */
 public record StandingScript(
-        Script script, String by, Instant submittedAt, Instant dueFrom, String pausedBy, String missed, boolean losslessDefault) {
+        Script script,
+        String by,
+        Instant submittedAt,
+        Instant dueFrom,
+        String pausedBy,
+        String missed,
+        boolean losslessDefault) {
 
     /** The maximum number of standing scripts. */
     public static final int MAX = 20;

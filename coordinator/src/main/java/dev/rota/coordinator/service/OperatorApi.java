@@ -17,6 +17,7 @@ public record OperatorApi(
         RolloutStreamService streams,
         BackupService backups,
         ReplacedDataService replacedData,
+        DataService data,
         ModuleService modules,
         ScriptService scripts,
         MembershipService coordinators,

@@ -137,6 +137,7 @@ public final class OperatorWiring {
                 new RolloutStreamService(gate, state, c.agents(), rollouts, c.logs(), c.forecasts(), streams, clock),
                 new BackupService(gate, config, c.copies()),
                 replacedData,
+                new DataService(gate, state, c.proposer()),
                 modules,
                 new ScriptService(
                         gate,

@@ -59,6 +59,7 @@ final class RoleTable {
     Operator/ControlStandingScript   - x x - - -  own  audited
     Operator/CreatePlan              - x x - - -  own  audited
     Operator/Diagnose                x x x - - -  own
+    Operator/AcceptData              - x x - - -  own  audited
     Operator/DiscardReplacedData     - x x - - -  own  audited
     Operator/MergeReplacedData       - x x - - -  own  audited
     Operator/Explain                 x x x - - -  own

@@ -320,7 +320,8 @@ class EntryCodecTest {
                 Situation.T0,
                 Situation.T0,
                 "bob",
-                "missed", false);
+                "missed",
+                false);
         Entry added = new Entry.StandingChanged("q", "sunday", Optional.of(standing));
         Entry removed = new Entry.StandingChanged("q", "sunday", Optional.empty());
 

@@ -26,16 +26,22 @@ class StandingScriptTest {
 
     @Test
     void aLaterChoiceKeepsItsMeaning() {
-        assertThat(policies(true)).containsExactly(Then.ROLLBACK_NODE, Then.HOLD, Then.ROLLBACK_NODE, Then.ROLLBACK_NODE);
+        assertThat(policies(true))
+                .containsExactly(Then.ROLLBACK_NODE, Then.HOLD, Then.ROLLBACK_NODE, Then.ROLLBACK_NODE);
     }
 
     private static List<Then> policies(boolean losslessDefault) {
         return new StandingScript(SCRIPT, "ann", Instant.EPOCH, Instant.EPOCH, "", "", losslessDefault)
-                .toRun(cluster -> Optional.of(Then.ROLLBACK_LOSSLESS).filter(any -> cluster.equals("compose")))
-                .steps()
-                .stream()
-                .map(step -> step.operation().orElseThrow().request().options().failure().then())
-                .toList();
+                        .toRun(cluster -> Optional.of(Then.ROLLBACK_LOSSLESS).filter(any -> cluster.equals("compose")))
+                        .steps()
+                        .stream()
+                        .map(step -> step.operation()
+                                .orElseThrow()
+                                .request()
+                                .options()
+                                .failure()
+                                .then())
+                        .toList();
     }
 
     private static Script.Step failing(Script.Step step, Then then) {

@@ -8,6 +8,7 @@ import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.wire.agent.v1.AddOn;
+import dev.rota.wire.agent.v1.DataPlace;
 import dev.rota.wire.agent.v1.Mount;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +26,12 @@ import java.util.concurrent.FutureTask;
  * @param error why the recipe's query failed; empty when it succeeded
  */
 public record Survey(
-        SortedMap<String, String> facts, List<String> warnings, List<Mount> mounts, List<AddOn> addOns, String error) {
+        SortedMap<String, String> facts,
+        List<String> warnings,
+        List<Mount> mounts,
+        List<AddOn> addOns,
+        List<DataPlace> places,
+        String error) {
     /** The fact whose value says why the recipe cannot manage this installation. */
     public static final String UNSUPPORTED = "unsupported_installation";
 
@@ -35,6 +41,8 @@ public record Survey(
     private static final String WARNING = "warning";
     private static final String MOUNT = "rota_mount";
     private static final String ADD_ON = "add_on";
+    private static final String DATA = "data";
+    private static final int MAX_PLACES = 200;
     private static final int MAX_ADD_ONS = 200;
     private static final int MAX_FACTS = 64;
     private static final int MAX_FACT = 255;
@@ -46,6 +54,7 @@ public record Survey(
         List<String> warnings = new ArrayList<>();
         List<Mount> mounts = new ArrayList<>();
         List<AddOn> addOns = new ArrayList<>();
+        List<DataPlace> places = new ArrayList<>();
         String error = "";
         try {
             for (Map.Entry<String, String> pair : query(context)) {
@@ -62,6 +71,8 @@ public record Survey(
                             .setNewest(ProductObserver.cut(fields[1], MAX_FACT))
                             .setLogin(fields[2].equals("login"))
                             .build());
+                } else if (pair.getKey().equals(DATA) && fields.length > 1) {
+                    places.add(place(pair.getValue()));
                 } else if (!pair.getKey().equals(WARNING) && facts.size() < MAX_FACTS) {
                     facts.put(
                             ProductObserver.cut(pair.getKey(), MAX_FACT),
@@ -79,8 +90,22 @@ public record Survey(
             omitted.clear();
             warnings.add(summary);
         }
+        if (places.size() > MAX_PLACES) {
+            places.subList(MAX_PLACES - 1, places.size()).clear();
+            places.add(place("uncovered|further places|the survey lists more than " + MAX_PLACES));
+        }
         return new Survey(
-                facts, warnings, mounts, addOns.stream().limit(MAX_ADD_ONS).toList(), error);
+                facts, warnings, mounts, addOns.stream().limit(MAX_ADD_ONS).toList(), places, error);
+    }
+
+    /** Reads {@code STATE|NAME|DETAIL}, whose detail is optional. */
+    private static DataPlace place(String text) {
+        String[] fields = text.replaceAll("\\p{Cntrl}", " ").split("\\|", 3);
+        return DataPlace.newBuilder()
+                .setState(ProductObserver.cut(fields[0], MAX_FACT))
+                .setName(ProductObserver.cut(fields[1], MAX_FACT))
+                .setDetail(fields.length > 2 ? ProductObserver.cut(fields[2], MAX_FACT) : "")
+                .build();
     }
 
     private static List<Map.Entry<String, String>> query(StepContext context)

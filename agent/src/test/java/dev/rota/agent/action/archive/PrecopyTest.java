@@ -174,8 +174,8 @@ class PrecopyTest {
                 echo "$(pwd -P)/files/skipped" >.rota-skip
                 """);
         List<Path> paths = List.of(dir.resolve("files"), dir.resolve(".rota-skip"));
-        assertThat(new PrecopyWriter(paths, Instant.MAX).bytes()).isEqualTo(2 + Files.size(paths.get(1)));
-        assertThat(new PrecopyWriter(paths, Instant.now().minusSeconds(3600)).bytes())
+        assertThat(new PrecopyWriter(paths, Instant.MAX, false).bytes()).isEqualTo(2 + Files.size(paths.get(1)));
+        assertThat(new PrecopyWriter(paths, Instant.now().minusSeconds(3600), false).bytes())
                 .isZero();
     }
 
@@ -184,7 +184,8 @@ class PrecopyTest {
         assumeThat(Shell.run(dir, "stat -f -c %T /dev/shm").strip()).isEqualTo("tmpfs");
         Path file = Files.writeString(Files.createTempFile(Path.of("/dev/shm"), "rota", ""), "data");
         try {
-            assertThat(new PrecopyWriter(List.of(file), Instant.MAX).bytes()).isZero();
+            assertThat(new PrecopyWriter(List.of(file), Instant.MAX, false).bytes()).isZero();
+            assertThat(new PrecopyWriter(List.of(file), Instant.MAX, true).bytes()).isEqualTo(Files.size(file));
         } finally {
             Files.delete(file);
         }

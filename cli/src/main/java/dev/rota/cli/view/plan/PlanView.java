@@ -8,6 +8,7 @@ import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.rehearsal.PlanRehearsalView;
 import dev.rota.contract.OperationKind;
 import dev.rota.summary.ConfigurationSummary;
+import dev.rota.summary.DataStatement;
 import dev.rota.summary.DowntimeForecast;
 import dev.rota.summary.PlanSummary;
 import dev.rota.summary.RollbackStatement;
@@ -83,7 +84,7 @@ public final class PlanView {
                     .field("census", PlanSummary.census(plan))
                     .field("on failure", PlanSummary.failure(plan));
             text.field(RollbackStatement.recovers(plan) ? "data" : "rollback", RollbackStatement.of(plan))
-                    .field("mounts", PlanSummary.mounts(plan))
+                    .field("storage", String.join("; ", DataStatement.of(plan)))
                     .field("restore", plan.getReplacedData())
                     .field("evidence", PlanSummary.evidence(plan));
             SafeguardsView.addFinalize(plan, text);

@@ -7,6 +7,7 @@ import dev.rota.contract.Activation;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.inventory.AddOn;
 import dev.rota.coordinator.domain.inventory.BackupInventory;
+import dev.rota.coordinator.domain.inventory.DataPlace;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.HotFix;
 import dev.rota.coordinator.domain.inventory.LoggedError;
@@ -139,6 +140,9 @@ public final class ObservationCodec {
                                 a -> Version.tryParse(a.getNewest())
                                         .map(newest -> new AddOn(a.getName(), newest, a.getLogin()))
                                         .stream())
+                        .toList(),
+                o.getPlacesList().stream()
+                        .map(p -> new DataPlace(DataPlace.State.of(p.getState()), p.getName(), p.getDetail()))
                         .toList()));
     }
 

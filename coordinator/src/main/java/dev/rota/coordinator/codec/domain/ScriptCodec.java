@@ -68,7 +68,7 @@ public final class ScriptCodec {
                 TimeCodec.instant(r.getDueFromUs()),
                 r.getPausedBy(),
                 r.getMissed(),
- r.getLosslessDefault());
+                r.getLosslessDefault());
     }
 
     public static StandingScriptsRecord encode(SortedMap<String, StandingScript> all) {

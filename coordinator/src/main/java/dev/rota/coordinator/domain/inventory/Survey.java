@@ -28,7 +28,8 @@ public record Survey(
         Optional<Version> installed,
         Optional<BackupInventory> backups,
         Optional<Version> dataVersion,
-        List<AddOn> addOns) {
+        List<AddOn> addOns,
+        List<DataPlace> places) {
     public Survey {
         facts = Collections.unmodifiableSortedMap(new TreeMap<>(facts));
         warnings = List.copyOf(warnings);
@@ -52,6 +53,7 @@ public record Survey(
                 installed,
                 Optional.empty(),
                 Optional.empty(),
+                List.of(),
                 List.of());
     }
 

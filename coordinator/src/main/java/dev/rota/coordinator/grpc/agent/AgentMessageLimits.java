@@ -1,15 +1,15 @@
 package dev.rota.coordinator.grpc.agent;
 
-import dev.rota.coordinator.security.Names;
-import java.util.Set;
 import com.google.protobuf.Timestamp;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RolloutNumbers;
+import dev.rota.coordinator.security.Names;
 import dev.rota.internal.CommandDefinition;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.ConfigurationReport;
+import dev.rota.wire.agent.v1.DataPlace;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -136,6 +137,12 @@ final class AgentMessageLimits {
         count("observation.hot_fixes", o.getHotFixesCount(), 100);
         o.getHotFixesList()
                 .forEach(fix -> texts("observation.hot_fixes", List.of(fix.getName(), fix.getDigest()), 2, NAME));
+        count("observation.places", o.getPlacesCount(), 200);
+        for (DataPlace place : o.getPlacesList()) {
+            texts("observation.places", List.of(place.getState(), place.getName(), place.getDetail()), 3, NAME);
+            boolean oneLine = (place.getName() + place.getDetail()).chars().noneMatch(c -> c == '\n' || c == '\r');
+            require(oneLine && !place.getName().contains("|"), "observation.places has a line break, or '|' in a name");
+        }
         count("observation.add_ons", o.getAddOnsCount(), 200);
         o.getAddOnsList().forEach(a -> texts("observation.add_ons", List.of(a.getName(), a.getNewest()), 2, NAME));
         ConfigurationReport c = o.getConfiguration();

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.grpc.agent;
 
-import java.util.Map;
 import dev.rota.coordinator.grpc.transport.LeaderRedirect;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.coordinator.port.Leadership;
@@ -16,6 +15,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;

@@ -58,6 +58,7 @@ public final class OperatorServices {
                         .unary(OperatorGrpc.getExplainMethod(), api.status()::explain)
                         .stream(OperatorGrpc.getReadLogsMethod(), api.streams()::logs)
                         .unary(OperatorGrpc.getListBackupsMethod(), api.backups()::list)
+                        .unary(OperatorGrpc.getAcceptDataMethod(), api.data()::accept)
                         .unary(OperatorGrpc.getMergeReplacedDataMethod(), api.replacedData()::merge)
                         .unary(OperatorGrpc.getDiscardReplacedDataMethod(), api.replacedData()::discard)
                         .upload(OperatorGrpc.getUploadModulesMethod(), api.modules()::upload)

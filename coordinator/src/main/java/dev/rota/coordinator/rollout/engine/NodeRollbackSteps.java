@@ -4,6 +4,7 @@ import dev.rota.contract.Phase;
 import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.inventory.DataPlace;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
@@ -13,6 +14,7 @@ import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.Reversibility;
+import dev.rota.coordinator.plan.data.DataInventory;
 import dev.rota.coordinator.plan.upgrade.HopProgress;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Scope;
@@ -170,6 +172,13 @@ public final class NodeRollbackSteps {
         if (verdict.reversibility() == Reversibility.REVERSIBLE && keepsHalfMigratedData()) {
             return Optional.of("the migration of " + node + " broke off, and " + hop.from()
                     + " may not run on half-migrated data; retry, or abort and plan a rollback");
+        }
+        List<DataPlace> uncovered = DataInventory.uncovered(state.plan(), DataInventory.accepted(state.plan()));
+        boolean newReleaseRan = begun(Phase.START) || begun(Phase.MIGRATE);
+        if (verdict.reversibility() == Reversibility.WITH_RESTORE && newReleaseRan && !uncovered.isEmpty()) {
+            return Optional.of("the backup of " + node + " does not cover "
+                    + uncovered.get(0).described() + "; see 'rota rollback "
+                    + state.plan().cluster() + "'");
         }
         return inService && verdict.reversibility() == Reversibility.WITH_RESTORE
                 ? Optional.of("restoring the backup of " + node + " would lose the data written since its upgrade, and "

@@ -18,7 +18,7 @@ public final class ReplacedWrites {
         NodeRollback ofTurn = s.rollbacks().get(node);
         if (ofTurn == null) {
             // The planners refuse both without --accept-loss.
-            return s.plan().restoresBackups() || s.plan().rejoins();
+            return s.plan().restoresBackups() || s.plan().operation() instanceof Operation.Restore;
         }
         // Other operations have defaults that roll back.
         return s.plan().operation() instanceof Operation.Upgrade

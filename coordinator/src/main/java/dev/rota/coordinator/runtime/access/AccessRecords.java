@@ -1,19 +1,19 @@
 package dev.rota.coordinator.runtime.access;
 
-import dev.rota.coordinator.domain.calendar.GlobalPause;
-import java.util.Optional;
-import java.time.Instant;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.KnownCertificate;
 import dev.rota.coordinator.domain.access.Principal;
+import dev.rota.coordinator.domain.calendar.GlobalPause;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -42,7 +42,10 @@ public final class NodeRevocations {
                     return true;
                 })
                 .exceptionally(failure -> {
-                    LOG.warn("the revocations that {} remembers were not recorded: {}", witness, Futures.reason(failure));
+                    LOG.warn(
+                            "the revocations that {} remembers were not recorded: {}",
+                            witness,
+                            Futures.reason(failure));
                     return false;
                 });
     }

@@ -155,9 +155,7 @@ public final class ClusterConfig {
                 .cluster(cluster)
                 .filter(c -> ComposeProducts.isGeneric(c.recipe()))
                 .isPresent();
-        return generic && keepsWrites()
-                ? configured.orOnFailure(FailurePolicy.Then.ROLLBACK_LOSSLESS)
-                : configured;
+        return generic && keepsWrites() ? configured.orOnFailure(FailurePolicy.Then.ROLLBACK_LOSSLESS) : configured;
     }
 
     public Optional<FailurePolicy.Then> defaultOnFailure(String cluster) {

@@ -34,6 +34,7 @@ import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.coordinator.plan.data.DataInventory;
 import dev.rota.coordinator.plan.data.DataRules;
 import dev.rota.coordinator.plan.layout.CopyLayout;
 import dev.rota.coordinator.plan.layout.TurnCommandLayout;
@@ -288,7 +289,11 @@ public final class PlanCreation {
             throw new FetchAdvice(config.releases(), recipe)
                     .addedTo(preconditions.refusal(no, cluster, seen.nodes()), request);
         }
-        Plan planned = ((PlanResult.Planned) result).plan();
+        Plan planned = DataInventory.recorded(
+                ((PlanResult.Planned) result).plan(),
+                seen.nodes(),
+                s.registry().acceptedData(cluster.name()),
+                id -> s.rollout(id).map(rollout -> rollout.plan()));
         Plan storable = planned.with(planned.options().withWatchDrained(options.watchDrained()));
         Plan asking = AddOnWarnings.added(ConfirmedSteps.removed(storable, recipe, s), seen.nodes());
         Plan laidOut = TurnCommandLayout.added(asking, preconditions::timeLimit);

@@ -25,6 +25,8 @@ public record PlanRequirement(Kind kind, State state, String code, String senten
         INPUTS,
         /** The nodes are unchanged since planning. */
         NODES,
+        /** An operator has accepted the data that the plan leaves out or drops. It is listed only while that is missing. */
+        DATA,
         /** The plan fits into its window. */
         WINDOW,
         /** The release policy that made the plan still permits it. */

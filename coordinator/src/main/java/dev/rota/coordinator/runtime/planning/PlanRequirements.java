@@ -131,6 +131,7 @@ public final class PlanRequirements {
             }
             all.add(evaluate(Kind.INPUTS, this::inputs));
             all.add(evaluate(Kind.NODES, this::nodes));
+            DataAcceptance.of(state.get(), plan, survey).ifPresent(all::add);
             if (rollout.isEmpty() && plan.options().binding().isPresent()) {
                 all.add(evaluate(Kind.WINDOW, this::window));
             }

@@ -21,6 +21,7 @@ import dev.rota.coordinator.plan.AvailabilityPlanner;
 import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlannedMounts;
+import dev.rota.coordinator.plan.data.DataInventory;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
@@ -260,6 +261,8 @@ final class PlanStaleness {
                         .findFirst())
                 .or(() -> deletedBackup(plan, survey.report().nodes()))
                 .or(() -> changed(plan, new PlannedMounts(plan, survey.report().nodes()).basis()))
+                .or(() -> DataInventory.uncoveredSince(plan, survey.report().nodes())
+                        .map(place -> "a backup no longer covers all data: " + place.described()))
                 .or(() -> new ClusterSurvey(awaited, survey.report().nodes()).changeSince(plan));
     }
 

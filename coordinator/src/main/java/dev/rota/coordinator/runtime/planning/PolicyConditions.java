@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.catalogue.ReleaseRecords;
 import dev.rota.coordinator.domain.catalogue.ReleaseVeto;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
+import dev.rota.coordinator.domain.inventory.DataPlace;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
@@ -17,7 +18,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.ledger.ReleaseHistory;
 import dev.rota.coordinator.ledger.Withdrawals;
-import dev.rota.coordinator.plan.ComposeProject;
+import dev.rota.coordinator.plan.data.DataInventory;
 import dev.rota.coordinator.plan.path.Hop;
 import dev.rota.coordinator.plan.path.PathFinder;
 import dev.rota.coordinator.plan.path.PathResult;
@@ -42,6 +43,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which releases are available to a cluster, and whether its release policy permits one. Thread-safe. */
@@ -192,11 +194,13 @@ public final class PolicyConditions {
                 .filter(p -> plan.options().binding().map(WindowBinding::window).equals(Optional.of(p.window())))
                 .filter(p -> covers(cluster, p, plan.from(), plan.to()))
                 .orElseThrow(() -> PlanPreconditions.stale(plan, "the release policy was removed or changed"));
-        List<String> unrestored = ComposeProject.unrestoredDatabases(plan);
+        List<DataPlace> unrestored =
+                DataInventory.preventingRollback(plan, state.get().registry().acceptedData(cluster.name()));
         if (!unrestored.isEmpty() && !policy.allowsPartialRollback()) {
-            throw blocked(
-                    "a rollback could not restore " + String.join(", ", unrestored) + "; upgrade " + cluster.name()
-                            + " yourself, or back that up and set 'allow_partial_rollback: true' in its policy");
+            throw blocked("a rollback could not restore "
+                    + unrestored.stream().map(DataPlace::described).collect(Collectors.joining(", ")) + "; upgrade "
+                    + cluster.name() + " yourself, or back that up and run: "
+                    + DataAcceptance.command(cluster.name(), unrestored));
         }
         new Evaluation(
                         cluster,

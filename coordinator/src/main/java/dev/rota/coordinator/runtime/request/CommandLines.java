@@ -126,9 +126,13 @@ public final class CommandLines {
         return this;
     }
 
+    /** The value as one word for a shell. */
+    public static String word(String value) {
+        return value.matches("[\\w.,:=/%+@-]*") ? value : "'" + value.replace("'", "'\\''") + "'";
+    }
+
     private CommandLines option(String name, String value) {
-        String quoted = value.matches("[\\w.,:=/%+@-]*") ? value : "'" + value.replace("'", "'\\''") + "'";
-        return flag(name + " " + quoted, !value.isEmpty());
+        return flag(name + " " + word(value), !value.isEmpty());
     }
 
     private CommandLines number(String name, int value, String unit) {

@@ -240,7 +240,8 @@ public final class ScriptControl {
     private Script currentScript(Run run) {
         return Optional.ofNullable(
                         state.get().runs().standing().get(run.script().name()))
-                .map(standing -> standing.toRun(config::defaultOnFailure).once(run.script().once()))
+                .map(standing -> standing.toRun(config::defaultOnFailure)
+                        .once(run.script().once()))
                 .filter(script -> run.script().repeats()
                         && script.beginsAs(run.script(), run.ends().size()))
                 .orElse(run.script());

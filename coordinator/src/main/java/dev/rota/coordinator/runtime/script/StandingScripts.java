@@ -60,7 +60,8 @@ public final class StandingScripts {
                             clock.now(),
                             due,
                             before.map(StandingScript::pausedBy).orElse(""),
-                            before.map(StandingScript::missed).orElse(""), config.keepsWrites()));
+                            before.map(StandingScript::missed).orElse(""),
+                            config.keepsWrites()));
         });
     }
 

@@ -106,7 +106,8 @@ public final class EnrollmentService {
                     }
                     IdentityService.requireNotRevoked(records.get(), known);
                     // A new certificate would escape a revocation that another agent has yet to report.
-                    if (caller instanceof Identity.Agent && records.recoveredAt().isPresent()) {
+                    if (caller instanceof Identity.Agent
+                            && records.recoveredAt().isPresent()) {
                         throw new Refusal(
                                 Refusal.Kind.REFUSED,
                                 "no node's certificate is renewed until the hold after the restore is released");

@@ -24,9 +24,10 @@ import dev.rota.coordinator.explain.RestoreForecast;
 import dev.rota.coordinator.notes.Citation;
 import dev.rota.coordinator.plan.ComposeProject;
 import dev.rota.coordinator.plan.PlannedImages;
-import dev.rota.coordinator.plan.PlannedMounts;
+import dev.rota.coordinator.plan.data.DataInventory;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.wire.operator.v1.Batch;
+import dev.rota.wire.operator.v1.DataPlace;
 import dev.rota.wire.operator.v1.Gate;
 import dev.rota.wire.operator.v1.ImageChange;
 import dev.rota.wire.operator.v1.Lane;
@@ -67,7 +68,10 @@ public final class PlanViews {
                 .setFailure(failure(p.options().failure()))
                 .setAgain(p.evidence().again())
                 .putAllBasis(Maps.filterKeys(
-                        p.basis(), key -> !PlannedImages.isEntry(key) && !ComposeProject.isDescription(key)))
+                        p.basis(),
+                        key -> !PlannedImages.isEntry(key)
+                                && !ComposeProject.isDescription(key)
+                                && !DataInventory.isEntry(key)))
                 .addAllImages(PlannedImages.of(p).stream()
                         .map(c -> ImageChange.newBuilder()
                                 .setNode(c.node())
@@ -149,7 +153,15 @@ public final class PlanViews {
                 .addAllWarnings(warnings(p))
                 .addAllRejoins(p.rejoins() ? p.hops().get(0).detached() : List.of())
                 .setRollbackObstacle(p.rollbackObstacle())
-                .addAllUnrestored(PlannedMounts.unrestored(p))
+                .addAllUnrestored(DataInventory.unrestored(p))
+                .addAllData(DataInventory.of(p).stream()
+                        .map(place -> DataPlace.newBuilder()
+                                .setState(place.state().label())
+                                .setName(place.name())
+                                .setDetail(place.detail())
+                                .setAccepted(DataInventory.accepted(p).contains(place.name()))
+                                .build())
+                        .toList())
                 .addAllReplacedMounts(ComposeProject.replacedMounts(p))
                 .setFromInCatalogue(p.hops().get(0).rollbackPath().artifact().isPresent());
         p.evidence()

@@ -5,6 +5,7 @@ import static dev.rota.summary.Durations.setting;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.Multimap;
 import dev.rota.summary.ConfigurationSummary;
+import dev.rota.summary.DataStatement;
 import dev.rota.summary.DowntimeForecast;
 import dev.rota.summary.PlanSummary;
 import dev.rota.summary.RollbackStatement;
@@ -65,7 +66,7 @@ public final class PlanFacts {
         PlanSummary.images(plan).forEach(change -> add("Image", change));
         add("Expected downtime", plan.getBatchesCount() == 0 ? "" : DowntimeForecast.of(plan));
         add("Also stops", PlanSummary.neighbours(plan));
-        add("Mounts", PlanSummary.mounts(plan));
+        add("Storage", String.join("; ", DataStatement.of(plan)));
         add(RollbackStatement.recovers(plan) ? "Data" : "Rollback", RollbackStatement.of(plan));
         add("Restore", plan.getReplacedData());
         add("Evidence", PlanSummary.evidence(plan));

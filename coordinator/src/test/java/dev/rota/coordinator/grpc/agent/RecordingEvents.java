@@ -1,6 +1,5 @@
 package dev.rota.coordinator.grpc.agent;
 
-import java.util.Map;
 import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.Heartbeat;
@@ -12,6 +11,7 @@ import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import dev.rota.wire.agent.v1.TestAccountResult;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 

@@ -124,6 +124,7 @@ class LocalRollbackTest {
                 Optional.empty(),
                 Optional.of(new BackupInventory(Set.of(), false, mounts, List.of())),
                 Optional.empty(),
+                List.of(),
                 List.of());
         Plan plan = ((PlanResult.Planned) rollback(d, observed(d).surveyed(survey))).plan();
 

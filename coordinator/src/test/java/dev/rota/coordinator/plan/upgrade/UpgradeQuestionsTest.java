@@ -77,7 +77,8 @@ class UpgradeQuestionsTest {
                 List.of(
                         new AddOn("external", Version.parse("23.01"), true),
                         new AddOn("calendar", Version.parse("23.02"), false),
-                        new AddOn("saml", Version.parse("23"), true))));
+                        new AddOn("saml", Version.parse("23"), true)),
+                List.of()));
         Plan plan = AddOnWarnings.added(shop.plan(), shop.inputs().observations());
 
         assertThat(plan.evidence().manual()).singleElement().satisfies(step -> {

@@ -14,6 +14,7 @@ import dev.rota.wire.inventory.v1.AddNodeRequest;
 import dev.rota.wire.inventory.v1.ChangeTestAccountsRequest;
 import dev.rota.wire.inventory.v1.RemoveNodeRequest;
 import dev.rota.wire.inventory.v1.ReplaceNodeRequest;
+import dev.rota.wire.operator.v1.AcceptDataRequest;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.Answer;
@@ -130,6 +131,7 @@ final class Commands {
             case "apply" -> plans.apply(a.at(2));
             case "rollouts" -> rollouts(a);
             case "nodes" -> nodes(a);
+            case "data" -> data(a);
             case "run" -> new ScriptCommands(world, client).run(a);
             default -> guards.run(a);
         }
@@ -246,6 +248,16 @@ final class Commands {
                 .filter(node -> r.node(node) instanceof NodeState.Stuck stuck && stuck.phase() == Phase.MIGRATE)
                 .allMatch(node -> world.steps()
                         .migrateManually(new StepKey(r.id(), node, Phase.MIGRATE, r.attempts(node, Phase.MIGRATE))));
+    }
+
+    private void data(Arguments a) throws Refusal {
+        var q = AcceptDataRequest.newBuilder()
+                .setCluster(a.at(3))
+                .addNames(String.join(" ", a.words().subList(4, a.words().size())))
+                .setRevoke(a.at(2).equals("revoke"));
+        client.call(
+                "AcceptData",
+                (s, id) -> s.api().data().accept(ADMIN, q.setRequestId(id).build()));
     }
 
     private static ReplacedDataRequest copy(Arguments a) {

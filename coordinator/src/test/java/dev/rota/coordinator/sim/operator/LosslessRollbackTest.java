@@ -51,6 +51,7 @@ class LosslessRollbackTest {
         after((COMPOSE + trait).strip(), lines, s -> {
             assertThat(s.rollouts()).containsExactly("shop-1 held");
             assertThat(s.output("rota rollouts rollback shop")).contains(why).endsWith("[NO_WAY_BACK]");
+            s.run("rota data accept shop the database at db.example.org");
             assertThat(s.output("rota rollback shop")).endsWith("[DATA_LOST]");
             s.run("rota rollback shop --accept-loss");
             assertThat(server(s).running).isEqualTo(1);

@@ -24,6 +24,7 @@ class ReplacedDataTest {
     @CsvSource(delimiter = '|', textBlock = """
             restore                                  | fail start FAILS_AFTER_EFFECT; up --on-failure rollback-node; settle
             restore full-stop                        | up; settle; rota rollback shop --accept-loss; settle
+            restore                                  | rota backup shop --apply; settle; rota nodes restore n1 --accept-loss --apply; settle
             """)
     void anAgreedLossExpiresAndIsNoProblem(String traits, String lines) {
         after(traits, lines, s -> {

@@ -26,6 +26,9 @@ final class Server {
     /** The data that restores have replaced, by hop. */
     final Map<String, dev.rota.wire.agent.v1.Backup> replaced = new TreeMap<>();
 
+    /** The places of data that its survey reports while it runs: their states by name. */
+    final Map<String, String> places = new TreeMap<>();
+
     /** Its role or shard. */
     GroupId place = GroupId.NONE;
 

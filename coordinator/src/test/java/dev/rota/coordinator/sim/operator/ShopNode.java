@@ -88,6 +88,10 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
         if (ask.getSurvey()) {
             b.setSurveyKnown(true).setInstalledVersion(version(server.installed));
         }
+        if (ask.getSurvey() && server.running != 0) {
+            server.places.forEach(
+                    (name, state) -> b.addPlacesBuilder().setState(state).setName(name));
+        }
         if (ask.getSurvey() && shop.has(Trait.COMPOSE)) {
             b.putFacts("rota_project", "shop");
             if (shop.has(Trait.EXTERNAL_DATABASE)) {

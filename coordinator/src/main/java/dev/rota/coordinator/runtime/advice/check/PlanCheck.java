@@ -83,7 +83,9 @@ public record PlanCheck(StateReader state, RequestPlanner planner, AdmissionChec
         Remedy remedy = draft.withSteps(List.of());
         List<String> warnings = new ArrayList<>();
         for (PlanRequirement requirement : unmet) {
-            if (requirement.kind() != PlanRequirement.Kind.CALENDAR) {
+            if (requirement.kind() == PlanRequirement.Kind.DATA) {
+                remedy = remedy.blockedBy(requirement.code(), "decide about the data (" + requirement.sentence() + ")");
+            } else if (requirement.kind() != PlanRequirement.Kind.CALENDAR) {
                 if (!awaitsOthers(requirement)) {
                     throw Refusal.of(new PlanResult.Refused(requirement.code(), requirement.sentence()));
                 }

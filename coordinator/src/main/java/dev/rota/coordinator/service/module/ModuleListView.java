@@ -1,4 +1,4 @@
-package dev.rota.coordinator.service;
+package dev.rota.coordinator.service.module;
 
 import dev.rota.coordinator.domain.inventory.ModuleDigests;
 import dev.rota.coordinator.domain.inventory.ObservedModule;

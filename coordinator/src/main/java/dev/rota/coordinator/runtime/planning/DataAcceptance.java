@@ -1,0 +1,44 @@
+package dev.rota.coordinator.runtime.planning;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.rota.contract.RefusalCode;
+import dev.rota.coordinator.domain.inventory.DataPlace;
+import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.explain.WaitExplanation.Answer;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.plan.data.DataInventory;
+import dev.rota.coordinator.runtime.request.CommandLines;
+import java.util.List;
+import java.util.Optional;
+
+/** The requirement that an operator has accepted each place of data that a plan leaves out or drops. */
+final class DataAcceptance {
+    private DataAcceptance() {}
+
+    /** Empty if the plan puts no data at risk that was not accepted. */
+    static Optional<PlanRequirement> of(CoordinatorState state, Plan plan, Optional<PlanSurvey> survey) {
+        List<DataPlace> places = DataInventory.atRisk(
+                plan, survey.map(s -> s.report().nodes()), state.registry().acceptedData(plan.cluster()));
+        if (places.isEmpty()) {
+            return Optional.empty();
+        }
+        String names = places.stream().map(DataPlace::described).collect(joining(", "));
+        String command = command(plan.cluster(), places);
+        String sentence = DataInventory.restores(plan)
+                ? "the backup does not cover " + names
+                        + ", which may not fit the restored data; return that to the time of the backup yourself. To restore the rest"
+                : "stopping a node drops " + names + "; to give that up in every rollout of " + plan.cluster();
+        return Optional.of(new PlanRequirement(
+                PlanRequirement.Kind.DATA,
+                PlanRequirement.State.UNMET,
+                RefusalCode.DATA_NOT_ACCEPTED.name(),
+                sentence + ", run: " + command,
+                List.of(new Answer("accept-data", "accept that for the cluster", command))));
+    }
+
+    static String command(String cluster, List<DataPlace> places) {
+        return "rota data accept " + cluster + " "
+                + places.stream().map(place -> CommandLines.word(place.name())).collect(joining(" "));
+    }
+}
