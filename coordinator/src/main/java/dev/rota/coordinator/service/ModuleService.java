@@ -16,6 +16,7 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.module.ModuleListView;
 import dev.rota.coordinator.service.stream.Upload;
 import dev.rota.wire.operator.v1.ListModulesRequest;
 import dev.rota.wire.operator.v1.NodeModuleList;
