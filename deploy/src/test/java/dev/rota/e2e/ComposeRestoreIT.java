@@ -123,6 +123,8 @@ class ComposeRestoreIT {
                         + " --parameter url=http://127.0.0.1:8080/version --parameter skip=/media --parameter restore_shared=/cache");
         site.add("compose", "3.0", "tv:3.0");
         site.sh("start_writers");
+        assertThat(site.rota("plan tv --to 3.0 --dry-run", DONE)).contains("not promised", "web:/downloads");
+        site.rota("data accept tv web:/downloads", DONE);
     }
 
     private static void assertRestored(ComposeSite site) throws IOException, InterruptedException {

@@ -133,6 +133,8 @@ final class ServiceSurvey {
                 + remedy + ". Otherwise add it to skip");
         if (isDatabase(mount) || HostFiles.hasDatabaseFile(mount.source())) {
             unrestoredDatabases.add("the database in " + mount.name());
+        } else {
+            uncovered(mount.name(), "the container " + writer + " can write to it");
         }
     }
 
@@ -158,8 +160,8 @@ final class ServiceSurvey {
         service.newest(service.name()).flatMap(InstalledOnce::warning).ifPresent(this::warn);
         service.application()
                 .coTenants()
-                .forEach(other -> warn("the application " + other
-                        + " uses the same database, so it stops too, and a rollback also returns its data"));
+                .forEach(other -> uncovered(
+                        "the application " + other, "it uses the same database, so it stops too, and a rollback would rewind its data"));
         if (!new ServiceHealth(service).isWatched()) {
             warn(
                     "the service has no health check, open port or parameter url, so Rota sees only whether its container runs");
@@ -211,6 +213,10 @@ final class ServiceSurvey {
         if (!items.isEmpty()) {
             printer.pair(name, String.join("|", items));
         }
+    }
+
+    private void uncovered(String name, String detail) {
+        printer.pair("data", "uncovered|" + name + "|" + detail);
     }
 
     private void warn(String sentence) {

@@ -2,15 +2,13 @@ package dev.rota.coordinator.rollout.turn;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepReport;
-import dev.rota.coordinator.domain.inventory.DataPlace;
-import dev.rota.coordinator.plan.data.DataInventory;
+import dev.rota.coordinator.plan.ComposeProject;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.internal.ClientFacts;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Whether clients can have reached the release that the current hop has installed on a Compose service. Without proof, they can. */
 public final class ClientAccess {
@@ -36,9 +34,7 @@ public final class ClientAccess {
         if (!s.begun(node, Phase.START)) {
             return Optional.empty();
         }
-        List<String> databases = DataInventory.uncovered(s.plan(), Set.of()).stream()
-                .map(DataPlace::name)
-                .toList();
+        List<String> databases = ComposeProject.unrestoredDatabases(s.plan());
         if (!databases.isEmpty()) {
             return Optional.of(s.hop().to() + " may have changed " + String.join(" and ", databases)
                     + ", which a rollback does not restore");

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.sim.operator;
 
+import dev.rota.coordinator.history.RolloutNotices;
 import static dev.rota.coordinator.sim.operator.RollbackCommandTest.after;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,6 +89,16 @@ class DataInventoryTest {
             s.run(UPGRADE + " --on-failure rollback-node", "settle");
 
             assertThat(s.rollouts()).containsExactly(accepted ? "shop-1 rolled-back" : "shop-1 held");
+        });
+    }
+
+    @Test
+    void theResultOfABackupNamesWhatItLacks() {
+        with(RESTORES, "uncovered", s -> {
+            s.run("rota backup shop --apply", "settle");
+
+            assertThat(RolloutNotices.of(s.world().committed().inOrder().get(0)))
+                    .contains("the backup does not cover uploads");
         });
     }
 
