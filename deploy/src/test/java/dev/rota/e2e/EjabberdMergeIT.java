@@ -36,11 +36,15 @@ class EjabberdMergeIT {
                 {attributes, [usj, us, jid, name, subscription, approved, ask, groups, askmessage, xs]}]),
             mnesia:create_table(offline_msg, [{disc_only_copies, [node()]}, {type, bag},
                 {attributes, [us, timestamp, expire, from, to, packet, future]}]),
+            Heir = {<<"heir">>, H},
+            mnesia:dirty_write({passwd, {<<"heir">>, H, plain}, <<"of the first owner">>}),
             mnesia:backup("../restored/rota.backup"),
             {atomic, _} = mnesia:sync_transaction(fun() -> [mnesia:write(Row) || Row <- [
                 {passwd, {<<"zoe">>, H, plain}, <<"secret">>},
                 {passwd, {<<"zoe">>, H, sha512}, {scram, <<>>, <<>>, <<>>, sha512, 4096}},
                 {roster, {<<"zoe">>, H, Contact}, Zoe, Contact, <<"Alice">>, both, true, none, [], <<>>, []},
+                {passwd, {<<"heir">>, H, plain}, <<"of the second owner">>},
+                {roster, {<<"heir">>, H, Contact}, Heir, Contact, <<"Alice">>, both, true, none, [], <<>>, []},
                 {offline_msg, Zoe, {1, 2, 3}, never, from, to, {xmlel, <<"message">>, [], []}, 1}]] end),
             mnesia:sync_log(), halt().
             """;
@@ -149,11 +153,14 @@ class EjabberdMergeIT {
                 HOME=/root unshare --net erl -noinput -sname ejabberd@n1 -dist_listen false -start_epmd false -mnesia dir '"."' -eval "$1"
                 """, COPY_OF_26_07);
 
+        register("n1", "heir", "of the first owner");
+
         Processes.Outcome merged = cluster.rota("nodes", "merge-data", "n1", "later");
 
         assertThat(merged.exit()).as("%s", merged).isEqualTo(EjabberdOperator.HELD);
         assertThat(merged.output())
                 .containsIgnoringWhitespaces("returned 1 account, 1 roster entry, 0 offline messages")
+                .containsIgnoringWhitespaces("of heir@localhost, because the account's name may have passed")
                 .containsIgnoringWhitespaces("differ in the fields [future] of the table offline_msg");
         assertThat(logsIn("n2", "zoe", "secret")).isTrue();
         assertThat(roster("n3", "zoe")).contains("alice@localhost", "Alice", "both");

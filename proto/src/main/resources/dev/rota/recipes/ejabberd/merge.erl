@@ -85,15 +85,23 @@ end,
 Compare = fun() ->
     Missing = ets:new(missing, [duplicate_bag, public]),
     Changes = ets:new(changes, [public]),
+    Continued = ets:new(continued, [public]),
     ReadFiles(Path("replaced"), fun(Row) -> ets:insert(Missing, Row) end),
-    Subtract = fun({Key, Old}) ->
+    Subtract = fun({{Table, Owner, _} = Key, Old}) ->
         Rows = [maps:with(maps:keys(Old), Row) || {_, Row} <- ets:take(Missing, Key)],
+        Table =/= passwd andalso lists:member(Old, Rows) andalso ets:insert(Continued, {Owner}),
         Rows =:= [] orelse lists:member(Old, Rows) orelse ets:insert(Changes, {Key})
     end,
     Dump = Path("restored/rota.backup"),
     case filelib:is_file(Dump) of true -> ReadDump(Dump, Subtract); false -> ReadFiles(Path("restored"), Subtract) end,
     Keys = lists:usort(ets:select(Missing, [{{'$1', '_'}, [], ['$1']}])),
-    Save(ets:info(Changes, size), [{Key, ets:lookup_element(Missing, Key, 2)} || Key <- Keys])
+    %% Unregistering deletes an account's rows. Without one from before, a new password may be a new owner's.
+    MayHavePassed = fun(Account) -> ets:member(Changes, {passwd, Account, account}) andalso not ets:member(Continued, Account) end,
+    Doubtful = fun
+        ({roster, Account, {User, Host, _}}) -> MayHavePassed(Account) orelse MayHavePassed({User, Host});
+        ({_, Account, _}) -> MayHavePassed(Account)
+    end,
+    Save(ets:info(Changes, size), [{Key, case Doubtful(Key) of true -> doubtful; false -> ets:lookup_element(Missing, Key, 2) end} || Key <- Keys])
 end,
 
 %% The rest runs on the serving node.
@@ -130,6 +138,7 @@ Readable = fun(Packet) -> try xmpp:decode(Packet, <<"jabber:client">>, [ignore_e
 %% The records to write, or why there are none.
 Convert = fun({{Table, {_, Host} = Account, _}, Rows}) ->
     case {InMnesia(Table, Host), Table} of
+        _ when Rows =:= doubtful -> "the account's name may have passed to another person under the new release";
         {false, _} -> lists:flatten(io_lib:format("~ts does not use the Mnesia table ~s", [Host, Table]));
         {true, passwd} -> ConvertAccount(Account, [Password || #{password := Password} <- Rows]);
         {true, roster} -> ConvertRow(roster, hd(Rows));

@@ -60,6 +60,18 @@ class LosslessRollbackTest {
     }
 
     @Test
+    void theOldReleaseKeepsWhatItTookAfterAnOperatorStartedItAgain() {
+        after(COMPOSE.strip(), "fail start FAILS_BEFORE_EFFECT; up --on-failure hold; settle; sleep 60; install n1 1.0; sleep 60", s -> {
+            assertThat(server(s).running).isEqualTo(1);
+
+            s.run("rota rollback shop", "settle");
+
+            assertThat(server(s).replaced).isEmpty();
+            assertThat(s.world().shop().allServe()).isTrue();
+        });
+    }
+
+    @Test
     void aChosenPolicyRollsBackAndStatesTheLoss() {
         after(COMPOSE.strip(), "up --on-failure rollback-node" + CRASH_IN_GATE, s -> {
             assertThat(s.rollouts()).containsExactly("shop-1 rolled-back");

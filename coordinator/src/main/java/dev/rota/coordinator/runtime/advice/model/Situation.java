@@ -189,7 +189,7 @@ public record Situation(
         return inService(node) && passesSmokeTests(node);
     }
 
-    private boolean passesSmokeTests(String node) {
+    public boolean passesSmokeTests(String node) {
         return seen(node).flatMap(NodeObservation::smoke).stream()
                 .flatMap(smoke -> smoke.failures().keySet().stream())
                 .allMatch(SmokeReport::inconclusive);

@@ -56,6 +56,13 @@ record RollbackProgress(Situation s, LastUpgrade upgrade) {
         return s.nodes().noneMatch(this::newer) && !s.dataInDoubt() && !failsOnConvertedData();
     }
 
+    /** Whether an operator has started the previous release again while the upgrade is held. A restore would lose what it has taken since. */
+    boolean returnedManually() {
+        boolean runsEverywhere = requiredNodes().allMatch(node -> s.healthy(node) && s.passesSmokeTests(node) && !newer(node));
+        boolean unfinished = s.active().filter(r -> r.id().equals(upgrade.rollout().id())).isPresent();
+        return unfinished && runsEverywhere && s.data().halfMigrated().isEmpty();
+    }
+
     /** Whether the upgrade or its rollback has left a node out of service. */
     boolean hasLeftovers() {
         return s.leftovers().stream()

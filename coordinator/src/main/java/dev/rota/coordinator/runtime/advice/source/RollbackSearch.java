@@ -156,7 +156,7 @@ public final class RollbackSearch {
                         .filter(plan -> plan.operation().keepsReleaseAndData())
                         .isPresent();
         return onlyRestarts
-                && progress.undone()
+                && (progress.undone() || progress.returnedManually())
                 && progress.requiredNodes().allMatch(node -> s.inService(node) || verified.contains(node));
     }
 
