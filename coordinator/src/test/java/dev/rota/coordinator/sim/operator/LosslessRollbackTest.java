@@ -64,7 +64,9 @@ class LosslessRollbackTest {
         after(COMPOSE.strip(), "fail start FAILS_BEFORE_EFFECT; up --on-failure hold; settle; sleep 60; install n1 1.0; sleep 60", s -> {
             assertThat(server(s).running).isEqualTo(1);
 
-            s.run("rota rollback shop", "settle");
+            assertThat(s.output("rota rollback shop --accept-loss")).contains("rota recover shop").endsWith("[DATA_UNKNOWN]");
+
+            s.run("rota recover shop --choose data-shop-1.0 --reason checked", "rota rollback shop", "settle");
 
             assertThat(server(s).replaced).isEmpty();
             assertThat(s.world().shop().allServe()).isTrue();

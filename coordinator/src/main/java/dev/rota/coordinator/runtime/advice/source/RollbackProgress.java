@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.advice.source;
 
+import dev.rota.contract.RefusalCode;
 import com.google.common.collect.Lists;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
@@ -56,11 +57,15 @@ record RollbackProgress(Situation s, LastUpgrade upgrade) {
         return s.nodes().noneMatch(this::newer) && !s.dataInDoubt() && !failsOnConvertedData();
     }
 
-    /** Whether an operator has started the previous release again while the upgrade is held. A restore would lose what it has taken since. */
+    /** Whether the previous release works on every node, on data whose format only the operator knows. A restore would lose its writes. */
     boolean returnedManually() {
-        boolean runsEverywhere = requiredNodes().allMatch(node -> s.healthy(node) && s.passesSmokeTests(node) && !newer(node));
-        boolean unfinished = s.active().filter(r -> r.id().equals(upgrade.rollout().id())).isPresent();
-        return unfinished && runsEverywhere && s.data().halfMigrated().isEmpty();
+        boolean worksEverywhere =
+                requiredNodes().allMatch(node -> s.healthy(node) && s.passesSmokeTests(node) && !newer(node));
+        return worksEverywhere
+                && s.data()
+                        .current(s.survey().nodes())
+                        .filter(doubt -> RefusalCode.DATA_UNKNOWN.matches(doubt.code()))
+                        .isPresent();
     }
 
     /** Whether the upgrade or its rollback has left a node out of service. */

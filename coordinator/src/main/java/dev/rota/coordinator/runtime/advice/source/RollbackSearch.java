@@ -92,6 +92,13 @@ public final class RollbackSearch {
             return List.of(PlanCheck.afterAbort(
                     s, Remedy.draft(RemedyType.ABORT, Direction.ROLLBACK, "return to service with " + previous)));
         }
+        if (progress.returnedManually()) {
+            met(
+                    RefusalCode.DATA_UNKNOWN,
+                    previous + " already runs on every node, and a restore would lose what it has taken; say what became of the data, as 'rota recover "
+                            + s.name() + "' shows");
+            return List.of();
+        }
         if (!progress.undone() || progress.hasLeftovers()) {
             ways.addAll(plannedWays());
         } else if (upgradeIsActive && progress.requiredNodesServe()) {
@@ -156,7 +163,7 @@ public final class RollbackSearch {
                         .filter(plan -> plan.operation().keepsReleaseAndData())
                         .isPresent();
         return onlyRestarts
-                && (progress.undone() || progress.returnedManually())
+                && progress.undone()
                 && progress.requiredNodes().allMatch(node -> s.inService(node) || verified.contains(node));
     }
 
