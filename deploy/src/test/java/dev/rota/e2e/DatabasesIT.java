@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -26,15 +27,40 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Dumps of real databases: taken by the recipes' own commands, and put back by them after an upgrade has changed everything. */
 @Tag("web")
 class DatabasesIT {
-    private static final String CONTENT = """
-            create table oc_files (id %s, name text);
-            insert into oc_files (name) values ('Käse'), ('it''s'), (null);
-            """;
-    private static final String UPGRADE = """
-            alter table oc_files add column mtime bigint;
-            delete from oc_files where name = 'Käse';
-            create table oc_added (id int);
-            """;
+    /** A table of a product, and one that its next release adds. */
+    private enum Tables {
+        NEXTCLOUD("oc_files", "oc_added"),
+        MATTERMOST("fileinfo", "drafts"),
+        SEAFILE("repoinfo", "webhooks"),
+        EJABBERD("spool", "motd");
+
+        private final String existing;
+        private final String added;
+
+        Tables(String existing, String added) {
+            this.existing = existing;
+            this.added = added;
+        }
+
+        String content(String key) {
+            return """
+                    create table %1$s (id %2$s, name text);
+                    insert into %1$s (name) values ('Käse'), ('it''s'), (null);
+                    """.formatted(existing, key);
+        }
+
+        String upgrade() {
+            return """
+                    alter table %1$s add column mtime bigint;
+                    delete from %1$s where name = 'Käse';
+                    create table %2$s (id int);
+                    """.formatted(existing, added);
+        }
+
+        static String all() {
+            return Stream.of(values()).map(tables -> tables.content("serial primary key")).collect(Collectors.joining());
+        }
+    }
 
     @TempDir
     private Path directory;
@@ -60,7 +86,7 @@ class DatabasesIT {
                 commands.program(program, postgres.command(program));
             }
             postgres.sql("postgres", "create database cloud");
-            postgres.sql("cloud", CONTENT.formatted("serial primary key") + """
+            postgres.sql("cloud", Tables.all() + """
                     create type kind as enum ('open');
                     create table systems (kind kind);
                     create view names as select name from oc_files;
@@ -70,17 +96,17 @@ class DatabasesIT {
             run(List.of("chmod", "600", secret.toString()));
             String name = "host=127.0.0.1 port=%d user=%s dbname=cloud".formatted(postgres.port(), Postgres.USER);
             String before = dump(postgres);
-            Change upgrade = () -> postgres.sql("cloud", UPGRADE);
+            Function<Tables, Change> upgrade = tables -> () -> postgres.sql("cloud", tables.upgrade());
             for (boolean released : List.of(false, true)) {
                 dumpsByFirstRelease = released;
-                backUpAndRestore(Map.of("database", "pgsql", "database_name", name), upgrade);
+                backUpAndRestore(Map.of("database", "pgsql", "database_name", name), upgrade.apply(Tables.NEXTCLOUD));
                 postgres.sql("cloud", "drop table rota_restore");
                 assertThat(dump(postgres))
                         .as("Nextcloud, released: %s", released)
                         .isEqualTo(before)
                         .contains("Käse");
 
-                Change restore = mattermost("postgres", name, secret, upgrade);
+                Change restore = mattermost("postgres", name, secret, upgrade.apply(Tables.MATTERMOST));
                 postgres.sql("cloud", "create table after_the_first_node (id int)");
                 restore.make();
                 postgres.sql("cloud", "drop table after_the_first_node; comment on table systems is null");
@@ -90,15 +116,19 @@ class DatabasesIT {
             }
             ejabberd(
                     "postgresql",
-                    upgrade,
+                    upgrade.apply(Tables.EJABBERD),
                     "cloud",
                     "127.0.0.1",
                     String.valueOf(postgres.port()),
                     Postgres.USER,
                     Postgres.PASSWORD);
             assertThat(dump(postgres)).as("ejabberd").isEqualTo(before);
-            assertThat(postgres.sql("cloud", "insert into oc_files (name) values ('next') returning id"))
+            assertThat(postgres.sql("cloud", "insert into spool (name) values ('next') returning id"))
                     .startsWith("4");
+
+            postgres.sql("postgres", "create database shared");
+            Files.writeString(secret, address.replace("cloud", "shared") + ":" + Postgres.PASSWORD + "\n");
+            SharedDatabaseIT.restore(commands, "postgresql", name.replace("cloud", "shared"), secret.toString());
         } finally {
             postgres.stop();
         }
@@ -115,10 +145,10 @@ class DatabasesIT {
             List<String> both = List.of("cloud", "hub");
             for (String name : both) {
                 server.sql("mysql", "create database " + name);
-                server.sql(name, CONTENT.formatted("serial primary key"));
+                server.sql(name, Tables.all());
             }
             String before = server.dump(both);
-            Change upgrade = () -> server.sql("cloud", UPGRADE);
+            Function<Tables, Change> upgrade = tables -> () -> server.sql("cloud", tables.upgrade());
             for (boolean released : List.of(false, true)) {
                 dumpsByFirstRelease = released;
                 backUpAndRestore(
@@ -127,14 +157,14 @@ class DatabasesIT {
                                 "cloud",
                                 "database_password",
                                 server.options().toString()),
-                        upgrade);
+                        upgrade.apply(Tables.NEXTCLOUD));
                 server.sql("cloud", "drop table rota_restore");
                 assertThat(server.dump(both))
                         .as("Nextcloud, released: %s", released)
                         .isEqualTo(before)
                         .contains("Käse");
 
-                Change restore = mattermost("mysql", "cloud", server.options(), upgrade);
+                Change restore = mattermost("mysql", "cloud", server.options(), upgrade.apply(Tables.MATTERMOST));
                 assertThat(server.dump(both))
                         .as("Mattermost, released: %s", released)
                         .isEqualTo(before);
@@ -142,8 +172,8 @@ class DatabasesIT {
                 restore.make();
 
                 seafile(server.options(), () -> {
-                    upgrade.make();
-                    server.sql("hub", UPGRADE);
+                    upgrade.apply(Tables.SEAFILE).make();
+                    server.sql("hub", Tables.SEAFILE.upgrade());
                 });
                 server.sql("cloud", "drop table rota_restore");
                 assertThat(server.dump(both))
@@ -151,9 +181,12 @@ class DatabasesIT {
                         .isEqualTo(before);
             }
             String socket = server.sql("mysql", "select @@socket").strip();
-            ejabberd("mysql", upgrade, "cloud", "unix:" + socket, "0", MariaDb.USER, MariaDb.PASSWORD);
+            ejabberd("mysql", upgrade.apply(Tables.EJABBERD), "cloud", "unix:" + socket, "0", MariaDb.USER, MariaDb.PASSWORD);
             assertThat(server.dump(both)).as("ejabberd").isEqualTo(before);
             aViewOfAnotherAccountIsRestored(server);
+
+            server.sql("mysql", "create database shared");
+            SharedDatabaseIT.restore(commands, "mysql", "shared", server.options().toString());
         } finally {
             server.stop();
         }
@@ -164,27 +197,27 @@ class DatabasesIT {
                         "create database own; create user app@localhost identified by 'p', app@'127.0.0.1' identified by 'p';"
                                 + " grant all on own.* to app@localhost, app@'127.0.0.1'")
                 .orThrow("making an account without global privileges");
-        server.sql("own", "create table t (a text)");
-        server.sql("own", "insert into t values ('DEFINER=`a`@`b`'); create view report as select a from t");
-        server.sql("own", "create trigger keep before insert on t for each row set new.a = new.a");
+        server.sql("own", "create table oc_t (a text)");
+        server.sql("own", "insert into oc_t values ('DEFINER=`a`@`b`'); create view oc_report as select a from oc_t");
+        server.sql("own", "create trigger keep before insert on oc_t for each row set new.a = new.a");
         Path options = directory.resolve("app.cnf");
         Files.writeString(options, Files.readString(server.options()) + "user=app\npassword=p\n");
         dumpsByFirstRelease = false;
 
         backUpAndRestore(
                 Map.of("database_name", "own", "database_password", options.toString()),
-                () -> server.sql("own", "delete from t"));
+                () -> server.sql("own", "delete from oc_t"));
 
-        assertThat(server.sql("own", "select a from report").strip()).isEqualTo("DEFINER=`a`@`b`");
+        assertThat(server.sql("own", "select a from oc_report").strip()).isEqualTo("DEFINER=`a`@`b`");
         assertThat(server.sql("own", "show triggers")).contains("keep");
     }
 
     @Test
     void ejabberdOnSqlite() throws IOException, InterruptedException {
         Path file = directory.resolve("it's chat.db");
-        sqlite(file, CONTENT.formatted("integer primary key"));
+        sqlite(file, Tables.EJABBERD.content("integer primary key"));
         String before = sqlite(file, ".dump");
-        ejabberd("sqlite", () -> sqlite(file, UPGRADE), file.toString(), "", "", "", "");
+        ejabberd("sqlite", () -> sqlite(file, Tables.EJABBERD.upgrade()), file.toString(), "", "", "", "");
         assertThat(sqlite(file, ".dump")).isEqualTo(before).contains("Käse");
     }
 
@@ -193,9 +226,9 @@ class DatabasesIT {
     void nextcloudOnSqlite(boolean released) throws IOException, InterruptedException {
         dumpsByFirstRelease = released;
         Path file = Files.createDirectories(directory.resolve("nextcloud/data")).resolve("owncloud.db");
-        sqlite(file, CONTENT.formatted("integer primary key"));
+        sqlite(file, Tables.NEXTCLOUD.content("integer primary key"));
         String before = sqlite(file, ".dump");
-        backUpAndRestore(Map.of("database", "sqlite", "database_name", file.toString()), () -> sqlite(file, UPGRADE));
+        backUpAndRestore(Map.of("database", "sqlite", "database_name", file.toString()), () -> sqlite(file, Tables.NEXTCLOUD.upgrade()));
         assertThat(sqlite(file, ".dump")).isEqualTo(before).contains("Käse");
     }
 
@@ -203,7 +236,7 @@ class DatabasesIT {
     @Test
     void aDumpOfSqliteThatIsNotWholeIsNoBackup() throws IOException, InterruptedException {
         Path file = directory.resolve("owncloud.db");
-        sqlite(file, CONTENT.formatted("integer primary key"));
+        sqlite(file, Tables.NEXTCLOUD.content("integer primary key"));
         run(List.of("truncate", "-s", "200", file.toString()));
         Map<String, String> values =
                 Map.of("database", "sqlite", "database_name", file.toString(), "dump", directory.toString());
@@ -224,7 +257,7 @@ class DatabasesIT {
                 top.resolve("seafile-data/seafile.db"));
         for (Path file : files) {
             Files.createDirectories(Objects.requireNonNull(file.getParent()));
-            sqlite(file, CONTENT.formatted("integer primary key"));
+            sqlite(file, Tables.SEAFILE.content("integer primary key"));
         }
         Path settings = commands.write("seafile/seahub_settings.py", "DATABASES = {}\n");
         commands.write("seafile/conf/seafile.conf", "[fileserver]\n");
@@ -236,14 +269,14 @@ class DatabasesIT {
             run(List.of("cp", "-a", top.resolve(saved).toString(), restored.toString()));
         }
         for (Path file : files) {
-            sqlite(file, UPGRADE);
+            sqlite(file, Tables.SEAFILE.upgrade());
         }
         Files.writeString(top.resolve("seahub.db-journal"), "of the newer release");
         Files.writeString(settings, "# moved to conf by 5.0\n");
         assertThat(settings.toFile().setReadOnly()).isTrue();
         execute("seafile", true, "restore databases, configuration and libraries", values);
         for (Path file : files) {
-            assertThat(sqlite(file, ".dump")).as("%s", file).contains("Käse").doesNotContain("mtime", "oc_added");
+            assertThat(sqlite(file, ".dump")).as("%s", file).contains("Käse").doesNotContain("mtime", "webhooks");
         }
         assertThat(settings).hasContent("DATABASES = {}");
     }

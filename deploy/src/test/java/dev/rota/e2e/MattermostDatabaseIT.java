@@ -148,9 +148,16 @@ class MattermostDatabaseIT {
     }
 
     @Test
-    void aTableThatARestoreWouldCollideWithIsRefused() throws IOException, InterruptedException {
+    void anotherApplicationsTablesAreNoObstacle() throws IOException, InterruptedException {
         postgres.sql("chat", "CREATE SCHEMA other AUTHORIZATION mmuser CREATE TABLE t (i int)");
-        assertRefused("other.t is outside the search path");
+        postgres.sql("chat", "CREATE TABLE shop_orders (i int); ALTER TABLE shop_orders OWNER TO reader");
+        assertPasses();
+        commands.execute("mattermost", Phase.BACKUP, false, "dump the database", values)
+                .orThrow("dump");
+        assertThat(directory.resolve("chat.rota/dump/database.sql"))
+                .content()
+                .contains("public.systems")
+                .doesNotContain("shop_orders", "other.t");
     }
 
     @Test

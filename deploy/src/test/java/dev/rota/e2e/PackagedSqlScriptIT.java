@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The ejabberd recipe's {@code database.sh} against real ejabberd, PostgreSQL, MariaDB and SQLite. */
 @Tag("ejabberd")
 class PackagedSqlScriptIT {
-    private static final String INCREMENT = "UPDATE counter SET n = n + 1";
+    private static final String INCREMENT = "UPDATE carboncopy SET n = n + 1";
 
     private static void assertFails(Processes.Outcome outcome, String... message) {
         assertThat(outcome.output()).contains(message).doesNotContain("s3cret");
@@ -45,14 +45,15 @@ class PackagedSqlScriptIT {
             node.start();
         }
 
+        /** The tests count in a table that ejabberd no longer has, but that a restore knows as its own. */
         @BeforeEach
         void reset() throws IOException, InterruptedException {
             node.sh("""
                     systemctl start ejabberd
                     rm -rf /srv/dump
                     for name in chat other; do
-                        sql $name <<< 'DROP TABLE IF EXISTS rota_applied; DROP TABLE IF EXISTS counter;
-                            CREATE TABLE counter (n int); INSERT INTO counter VALUES (0)'
+                        sql $name <<< 'DROP TABLE IF EXISTS rota_applied; DROP TABLE IF EXISTS carboncopy;
+                            CREATE TABLE carboncopy (n int); INSERT INTO carboncopy VALUES (0)'
                     done
                     """);
         }
@@ -65,7 +66,7 @@ class PackagedSqlScriptIT {
         }
 
         List<String> counters() throws IOException, InterruptedException {
-            return node.sh("for name in chat other; do sql $name <<< 'SELECT n FROM counter'; done")
+            return node.sh("for name in chat other; do sql $name <<< 'SELECT n FROM carboncopy'; done")
                     .lines()
                     .toList();
         }
@@ -107,15 +108,16 @@ class PackagedSqlScriptIT {
             node.apply(
                             "hop",
                             INCREMENT,
-                            "ALTER TABLE counter ADD m int",
-                            "CREATE TABLE added (n int)",
-                            "CREATE VIEW v AS SELECT n FROM counter")
+                            "ALTER TABLE carboncopy ADD m int",
+                            "CREATE TABLE irc_custom (n int)",
+                            "CREATE TABLE shop_orders AS SELECT n FROM carboncopy")
                     .orThrow("apply on a stopped node");
 
             node.sh("database restore /srv/dump; rm -r /srv/state; database restore /srv/dump");
 
             assertThat(counters()).containsExactly("0", "0");
-            for (String gone : List.of("m FROM counter", "* FROM added", "* FROM v", "* FROM rota_applied")) {
+            assertThat(node.sql("chat", "SELECT n FROM shop_orders")).isEqualTo("1");
+            for (String gone : List.of("m FROM carboncopy", "* FROM irc_custom", "* FROM rota_applied")) {
                 assertThat(node.run("sql chat <<< \"SELECT $1\"", gone).exit())
                         .as(gone)
                         .isNotZero();
@@ -129,7 +131,7 @@ class PackagedSqlScriptIT {
         void aRestoreKeepsWhatItReplacesAlsoAfterAFullDiskAndARetry() throws IOException, InterruptedException {
             assertThat(node.sh("database check /srv yes").lines()).hasSize(2).allMatch(kb -> Long.parseLong(kb) > 0);
             node.sh("database dump /srv/dump yes; systemctl stop ejabberd");
-            node.apply("hop", "UPDATE counter SET n = 4711").orThrow("apply");
+            node.apply("hop", "UPDATE carboncopy SET n = 4711").orThrow("apply");
             String restore = "ROTA_REPLACED_DIR=/srv/kept database restore /srv/dump";
 
             node.sh("mkdir /srv/kept; mount -t tmpfs -o size=4k kept /srv/kept");
@@ -141,9 +143,9 @@ class PackagedSqlScriptIT {
             node.sh(restore);
             assertThat(counters()).containsExactly("0", "0");
             String read = switch (database) {
-                case POSTGRESQL -> "pg_restore --data-only --table counter --file - /srv/kept/*.1/chat.dump";
+                case POSTGRESQL -> "pg_restore --data-only --table carboncopy --file - /srv/kept/*.1/chat.dump";
                 case MYSQL -> "cat /srv/kept/*.1/chat.dump";
-                case SQLITE -> "sqlite3 /srv/kept/*.1/*chat.db '.dump counter'";
+                case SQLITE -> "sqlite3 /srv/kept/*.1/*chat.db '.dump carboncopy'";
             };
             assertThat(node.sh(read)).contains("4711");
         }
@@ -173,7 +175,7 @@ class PackagedSqlScriptIT {
         void appliesEachStatementOncePerDatabaseAndKey() throws IOException, InterruptedException {
             assertFails(node.apply("hop", INCREMENT, "UPDATE missing SET n = 1"), "0002.sql", "failed on");
             assertFails(node.run("database apply /srv/sql hop"), "already applied 0001.sql", "failed on");
-            node.apply("hop", INCREMENT, "-- it's a comment\nUPDATE counter SET n = n * 10; ")
+            node.apply("hop", INCREMENT, "-- it's a comment\nUPDATE carboncopy SET n = n * 10; ")
                     .orThrow("retry");
             assertThat(counters()).containsExactly("10", "10");
 
@@ -185,10 +187,10 @@ class PackagedSqlScriptIT {
         @Test
         void skipsAStatementOnlyIfItsSingleEffectIsThere() throws IOException, InterruptedException {
             String[] statements = {
-                "ALTER TABLE counter ADD COLUMN m decimal(5, 2)",
-                "CREATE INDEX i_counter ON counter (n, m)",
-                "CREATE TABLE counter (n int)",
-                "ALTER TABLE counter DROP COLUMN absent",
+                "ALTER TABLE carboncopy ADD COLUMN m decimal(5, 2)",
+                "CREATE INDEX i_counter ON carboncopy (n, m)",
+                "CREATE TABLE carboncopy (n int)",
+                "ALTER TABLE carboncopy DROP COLUMN absent",
                 "DROP TABLE absent"
             };
             node.apply("aborted", statements).orThrow("apply");
@@ -196,7 +198,7 @@ class PackagedSqlScriptIT {
             assertThat(node.apply("again", statements).orThrow("apply").lines())
                     .filteredOn(line -> line.contains(": skipped "))
                     .hasSize(10);
-            assertFails(node.apply("again", "ALTER TABLE counter ADD COLUMN m int, ADD COLUMN k int"), "failed on");
+            assertFails(node.apply("again", "ALTER TABLE carboncopy ADD COLUMN m int, ADD COLUMN k int"), "failed on");
         }
 
         @Test
@@ -216,18 +218,18 @@ class PackagedSqlScriptIT {
         @Test
         void aStatementThatWaitsForALockGivesWayAndTriesAgain() throws IOException, InterruptedException {
             node.apply("hop", INCREMENT).orThrow("apply");
-            node.statements("ALTER TABLE counter ADD m int DEFAULT 7");
+            node.statements("ALTER TABLE carboncopy ADD m int DEFAULT 7");
 
             assertThat(node.sh("""
                     coproc sql chat
-                    echo 'BEGIN; SELECT n FROM counter;' >&${COPROC[1]}
+                    echo 'BEGIN; SELECT n FROM carboncopy;' >&${COPROC[1]}
                     read -r <&${COPROC[0]}
                     while read -r line; do
                         echo "$line"
                         [[ $line != *'waiting for a lock'* ]] || echo 'COMMIT;' >&${COPROC[1]}
                     done < <(database apply /srv/sql hop)
                     """)).contains("waiting for a lock");
-            assertThat(node.sql("chat", "SELECT m FROM counter")).isEqualTo("7");
+            assertThat(node.sql("chat", "SELECT m FROM carboncopy")).isEqualTo("7");
         }
     }
 
@@ -252,9 +254,9 @@ class PackagedSqlScriptIT {
             String all = "sql chat <<< 'SELECT * FROM archive ORDER BY id' | md5sum";
             String database = "ROTA_MESSAGES_DIR=/srv/dump/messages database ";
             node.sql("chat", """
-                    DELETE FROM archive; DELETE FROM counter;
-                    INSERT INTO counter VALUES (0), (1), (2), (3), (4), (5), (6), (7), (8), (9);
-                    %s FROM counter a, counter b, counter c, counter d;
+                    DELETE FROM archive; DELETE FROM carboncopy;
+                    INSERT INTO carboncopy VALUES (0), (1), (2), (3), (4), (5), (6), (7), (8), (9);
+                    %s FROM carboncopy a, carboncopy b, carboncopy c, carboncopy d;
                     """.formatted(
                             insert.formatted("a.n + b.n * 10 + c.n * 100 + d.n * 1000", "'\\\\.\n\tKöln 😀 old'")));
             node.sh(database + "messages yes; systemctl stop ejabberd");
@@ -309,19 +311,19 @@ class PackagedSqlScriptIT {
         @Test
         void aTableOfAnotherOwnerIsReportedBeforeAnythingStops() throws IOException, InterruptedException {
             node.sh(
-                    "database dump /srv/dump yes; runuser -u postgres -- psql chat -c 'ALTER TABLE counter OWNER TO postgres'");
+                    "database dump /srv/dump yes; runuser -u postgres -- psql chat -c 'ALTER TABLE carboncopy OWNER TO postgres'");
 
             assertThat(node.sh("database facts")).contains("apply_sql=no", "a rollback cannot restore");
-            assertFails(node.run("database restorable /srv/dump"), "does not own public.counter");
+            assertFails(node.run("database restorable /srv/dump"), "does not own public.carboncopy");
         }
 
         @Test
         void buildsAnIndexConcurrently() throws IOException, InterruptedException {
             for (String key : List.of("aborted", "again")) {
-                node.apply(key, "CREATE INDEX CONCURRENTLY i_counter ON counter (n)")
+                node.apply(key, "CREATE INDEX CONCURRENTLY i_counter ON carboncopy (n)")
                         .orThrow("apply");
             }
-            assertThat(node.sql("chat", "SELECT indisvalid FROM pg_index WHERE indrelid = 'counter'::regclass"))
+            assertThat(node.sql("chat", "SELECT indisvalid FROM pg_index WHERE indrelid = 'carboncopy'::regclass"))
                     .isEqualTo("t");
         }
     }
@@ -355,7 +357,7 @@ class PackagedSqlScriptIT {
 
         @Test
         void anInterruptedStatementIsNotRepeated() throws IOException, InterruptedException {
-            node.statements("UPDATE counter SET n = 1 + SLEEP(60)");
+            node.statements("UPDATE carboncopy SET n = 1 + SLEEP(60)");
             assertFails(node.run("""
                     database apply /srv/sql hop &
                     until id=$(sql <<< "SELECT id FROM information_schema.processlist WHERE state = 'User sleep'" | grep .); do
@@ -378,7 +380,7 @@ class PackagedSqlScriptIT {
 
         @Test
         void aTriggerThatTheUserCannotRecreateRefusesTheRestore() throws IOException, InterruptedException {
-            node.sql("chat", "CREATE TRIGGER by_root BEFORE INSERT ON counter FOR EACH ROW SET NEW.n = 1");
+            node.sql("chat", "CREATE TRIGGER by_root BEFORE INSERT ON carboncopy FOR EACH ROW SET NEW.n = 1");
             node.sh("database dump /srv/dump yes");
 
             assertFails(node.run("database restorable /srv/dump"), "Access denied");

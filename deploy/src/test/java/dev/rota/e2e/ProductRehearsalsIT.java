@@ -76,7 +76,7 @@ class ProductRehearsalsIT {
             assertThat(failed(scene.rota(), plan)).contains("failed in start", "No module named 'captcha'");
             Files.delete(missingLibrary);
             assertThat(passed(scene.rota(), plan))
-                    .contains("BREAKS OLD NODES: FileText.content", "org_saml_config", "the libraries' files");
+                    .contains("BREAKS OLD NODES: FileHistory.content", "org_saml_config", "the libraries' files");
 
             scene.assertNobodyNoticed();
             scene.assertRuns(seafile.installedVersion());

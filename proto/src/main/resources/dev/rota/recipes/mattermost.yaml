@@ -129,6 +129,7 @@ environment:
   ROTA_REPLACE_LIB: "${script.replace-lib}"
   ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
+  ROTA_TABLES_LIB: "${script.tables}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
 discover: {run: [sh, "${script.layout}", discover, "${script.container}"], each: '^(?<name>\w+)=(?<value>.*)$'}
@@ -611,6 +612,7 @@ scripts:
   install: {file: mattermost/install.sh}
   files: {file: mattermost/files.sh}
   database: {file: mattermost/database.sh}
+  tables: {file: mattermost/tables.sh}
   claim: {file: mattermost/claim.sql}
   edition: {file: mattermost/edition.sh}
   plugins: {file: mattermost/plugins.sh}

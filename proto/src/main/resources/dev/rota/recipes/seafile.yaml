@@ -140,6 +140,7 @@ environment:
   ROTA_REPLACE_LIB: "${script.replace-lib}"
   ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
+  ROTA_TABLES_LIB: "${script.tables}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
   ROTA_RESTORE_LIB: "${script.restore-lib}"
@@ -650,6 +651,7 @@ scripts:
   needs: {file: seafile/needs.sh}
   migrations: {file: seafile/migrations.sh}
   backups: {file: seafile/backups.sh}
+  tables: {file: seafile/tables.sh}
   reinstall: {file: seafile/reinstall.sh}
   preflight: {file: seafile/preflight.sh}
   statements: {file: seafile/statements.awk}

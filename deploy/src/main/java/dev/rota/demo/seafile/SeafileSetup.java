@@ -19,16 +19,16 @@ public class SeafileSetup {
 
     /** Like Seafile's SQL, this uses MariaDB's syntax, and alters a column (domain) and a table (FileAudit) that may not exist. */
     private static final Map<String, String> STATEMENTS = Map.of(
-            "10.0.0/mysql/seafile.sql", "ALTER TABLE FileText ADD COLUMN mtime BIGINT NOT NULL DEFAULT 0;\n",
+            "10.0.0/mysql/seafile.sql", "ALTER TABLE FileHistory ADD COLUMN mtime BIGINT NOT NULL DEFAULT 0;\n",
             "10.0.0/mysql/seahub.sql", "CREATE TABLE org_saml_config (id INT PRIMARY KEY);\n",
             "11.0.0/mysql/ccnet.sql", "ALTER TABLE EmailUser ADD COLUMN IF NOT EXISTS reference_id VARCHAR(255);\n",
-            "11.0.0/mysql/seafile.sql", "ALTER TABLE FileText CHANGE content body VARCHAR(64);\n",
+            "11.0.0/mysql/seafile.sql", "ALTER TABLE FileHistory CHANGE content body VARCHAR(64);\n",
             "11.0.0/mysql/seahub.sql", """
                     ALTER TABLE org_saml_config CHANGE domain domain VARCHAR(190);
                     ALTER TABLE base_filecomment ADD UNIQUE KEY uuid (uuid);
                     """,
             "11.0.0/mysql/seafevents.sql", "ALTER TABLE FileAudit ADD INDEX by_user (user);\n",
-            "12.0.0/mysql/seafile.sql", "ALTER TABLE FileText ADD COLUMN kind INT;\n",
+            "12.0.0/mysql/seafile.sql", "ALTER TABLE FileHistory ADD COLUMN kind INT;\n",
             "13.0.0/mysql/ccnet.sql", "ALTER TABLE EmailUser ADD COLUMN department INT;\n");
 
     private final String packageName;
@@ -108,7 +108,7 @@ public class SeafileSetup {
                 create database `%1$s`; create database seafile_db; create database seahub_db;
                 create table `%1$s`.EmailUser (email varchar(190) primary key);
                 insert into `%1$s`.EmailUser values ('admin@example.com');
-                create table seafile_db.FileText (name varchar(190) primary key, content varchar(64));
+                create table seafile_db.FileHistory (name varchar(190) primary key, content varchar(64));
                 create table seahub_db.base_filecomment (id int primary key, uuid int)
                 """.formatted(ccnetDatabase));
     }

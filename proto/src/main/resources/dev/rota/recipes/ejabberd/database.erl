@@ -1,5 +1,5 @@
-%% The part of database.sh that the running node evaluates. Bound: Say, Fail, Command, Apply and Backup ("yes" or "no"), and Id (the
-%% database for copy-sqlite).
+%% The part of database.sh that the running node evaluates. Bound: Say, Fail, Command, Apply and Backup ("yes" or "no"), Id (the
+%% database for copy-sqlite), and Tables (patterns for the names of ejabberd's tables).
 Option = fun(Key, Host) -> ejabberd_config:get_option({Key, Host}) end,
 Type = fun(Host) -> case Option(sql_type, Host) of pgsql -> postgresql; Other -> Other end end,
 %% The defaults lead to no database: for ODBC, sql_server must be a connection string.
@@ -74,7 +74,8 @@ case Command of
         Storage = lists:usort(Types ++ [Backend || Host <- Hosts, Backend <- Backends(Host), Backend =/= sql]),
         NotOwned = [Host || {Host, {selected, _, [_ | _]}} <- QueryAll(
             [H || {_, H} <- Databases, Type(H) =:= postgresql],
-            <<"SELECT 1 FROM pg_tables WHERE schemaname = ANY (current_schemas(false)) AND NOT pg_has_role(tableowner, 'USAGE')">>,
+            iolist_to_binary(["SELECT 1 FROM pg_class WHERE relkind IN ('r', 'p') AND pg_table_is_visible(oid) AND NOT pg_has_role(relowner, 'USAGE')"
+                " AND relname ~ '^(", lists:join("|", string:lexemes(Tables, " \n")), ")$'"]),
             1500)],
         SeparateFiles = lists:member(sqlite, Types) andalso length(mnesia:system_info(db_nodes)) > 1,
         Obstacles = ["the database type is not supported" || Unsupported =/= []]

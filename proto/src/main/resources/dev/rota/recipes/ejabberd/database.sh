@@ -34,9 +34,15 @@ connections=$ROTA_STATE/sql-connections
 lock_seconds=2
 lock_attempts=15
 opt_out='To back up and restore the database yourself, set the parameter sql_backup to "no"'
+# From the history of ejabberd's schemas and of ejabberd-contrib, and Rota's own.
+own_tables='archive archive_(prefs|collections?|fts.*|global_prefs|jid_prefs|messages?) auth_fast_tokens bosh caps_features carboncopy invite_token
+  irc_custom last mix_(channel|pam|participant|subscription) motd mqtt_pub muc_(online_room|online_users|registered|room|room_subscribers)
+  oauth_(client|token) privacy_(default_list|list|list_data) private_storage proxy65 pubsub_(item|node|node_option|node_owner|state|subscription_opt)
+  push_session roster_version rostergroups rosterusers route schema_version sm spool spool_seq_seq sr_(group|user) users vcard vcard_(search|xupdate)
+  rota_(applied|probe|probe_view)'
 
 ask_node() {
-  evaluate "$ROTA_DATABASE_ERL" "Command=$1" "Id=${2:-}" "Apply=$ROTA_APPLY_SQL" "Backup=$ROTA_SQL_BACKUP"
+  evaluate "$ROTA_DATABASE_ERL" "Command=$1" "Id=${2:-}" "Apply=$ROTA_APPLY_SQL" "Backup=$ROTA_SQL_BACKUP" "Tables=$own_tables"
 }
 
 require_program() {
@@ -100,7 +106,8 @@ postgresql_restorable() {
 }
 
 postgresql_may_restore() {
-  query "SELECT 'does not own ' || name FROM ($postgresql_objects) o WHERE NOT pg_has_role(owner, 'USAGE')
+  list_objects || fail "cannot list the tables of $label"
+  query "SELECT 'does not own ' || name FROM ($(postgresql_own_objects)) o WHERE NOT pg_has_role(owner, 'USAGE')
     UNION ALL SELECT 'may not create tables' WHERE NOT has_schema_privilege(current_schema(), 'CREATE') LIMIT 1"
   [ -z "$rows" ] || fail "cannot restore $label: the user $login $rows. $opt_out"
 }
@@ -153,7 +160,7 @@ mysql_portable() {
   "$@"
 }
 
-mysql_whole() { mysql_portable "$@" --routines --events --add-drop-database --databases; }
+mysql_whole() { mysql_portable "$@" --routines --events --databases; }
 
 mysql_check() {
   require_program "$dumper" "$package"
@@ -172,8 +179,9 @@ mysql_restorable() {
   grep -a -m 1 '^CREATE DATABASE .*IF NOT EXISTS' "$dump" | mysql_server_sql 2>"$errors" || fail "cannot query $label: $(cat "$errors")"
   query "CREATE TABLE IF NOT EXISTS rota_probe (id int PRIMARY KEY); ALTER TABLE rota_probe DISABLE KEYS;
     LOCK TABLES rota_probe WRITE; UNLOCK TABLES; DROP TABLE rota_probe"
+  list_objects || fail "cannot list the tables of $label"
   # shellcheck disable=SC2016 # the backticks are MySQL's quotes
-  query "$(sed -nE 's#^(/\*!|CREATE ).*(DEFINER=`[^`]*`@`[^`]*`).*#CREATE OR REPLACE \2 VIEW rota_probe_view AS SELECT 1;#p' "$dump")
+  query "$(without_others "$mysql_filter" <"$dump" | sed -nE 's#^(/\*!|CREATE ).*(DEFINER=`[^`]*`@`[^`]*`).*#CREATE OR REPLACE \2 VIEW rota_probe_view AS SELECT 1;#p')
     DROP VIEW IF EXISTS rota_probe_view"
 }
 

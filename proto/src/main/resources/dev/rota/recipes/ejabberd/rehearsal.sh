@@ -188,7 +188,7 @@ verify() {
   [ "$ROTA_VALIDATE" = no ] || ask_copy "$ROTA_PREFLIGHT_ERL" Command=callable "Calls=$(described calls)"
   ask_copy "$ROTA_STATUS_ERL" Command=listening C2s=
   ask_copy "$ROTA_STATUS_ERL" Command=stream C2s=
-  ask_copy "$ROTA_DATABASE_ERL" Command=health Id= Apply=no Backup=yes
+  ask_copy "$ROTA_DATABASE_ERL" Command=health Id= Tables= Apply=no Backup=yes
   ask_copy "$ROTA_REHEARSAL_ERL" Command=round-trip Argument=
   # The census reports the tests that fail here.
   if [ -f "$scratch/expected" ]; then

@@ -6,8 +6,11 @@
 #   database        name, connection string or file
 #   secret          PostgreSQL's password file or MySQL's option file
 #   client, dumper  MySQL's programs; optional
+#   table_prefix    what the names of the product's tables begin with; optional
+#   own_tables      for a product without a prefix: those names, as regular expressions in lower case that white space separates; optional
 #   only_table      the one table that MySQL dumps; optional
 #   label, opt_out  how messages name the database, and advice after a failed dump; optional
+# With neither table_prefix nor own_tables, the whole database is the product's.
 # To connect in another way, it redefines the next five functions. With ROTA_DATABASE_SERVICE, the clients of that Compose service are used.
 
 postgresql_run() { PGPASSFILE=$secret PGAPPNAME=rota database_program "$@" --dbname="$database"; }
@@ -121,11 +124,13 @@ database_dump() (
   mv "$target.partial" "$target"
 )
 
-# database_restore FILE [BEFORE [AFTER]]: replaces the database's content, so tables that a newer release added are dropped.
+# database_restore FILE [BEFORE [AFTER]]: replaces the product's own objects, so tables that a newer release added are dropped.
+# Every other object that exists stays as it is, even if the dump has it.
 # BEFORE and AFTER are SQL for the same server session. The table rota_restore (see restore.sh) is kept.
 database_restore() {
   require_dump "$1"
-  "${type}_restore" "$1" "${2:-}" "${3:-}"
+  "${type}_restore" "$1" "${2:-}" "${3:-}" || return
+  listed unknown | awk -F '\t' '$2 == "TABLE" { print "warning: the table " $4 " is not known to belong to the product, and was not restored" }'
 }
 
 require_dump() {
@@ -159,21 +164,169 @@ is_complete() {
   esac
 }
 
+# Whose tables they are
+
+# with_product_files COMMAND...: a caller redefines it to add the files that have the product's SQL to the command's arguments.
+# They tell of releases and plugins that own_tables does not know.
+with_product_files() { :; }
+
+# Sets $objects to a line for each table, view, sequence, routine and type, with these fields between tabs:
+#   1 own, foreign or unknown   2 kind   3 schema   4 name   5 id   6 "tied" if it is not own, and relies on an object that is
+# TYPE_listing queries kind, schema, name, id, the name that decides (a sequence has its table's; empty if the product would not find
+# the object), the owner, and the ids on which it relies.
+list_objects() {
+  catalog=$("${type}_listing" | database_sql) && objects=$(classify_objects '') || return
+  [ -n "$(listed unknown)" ] || return 0
+  objects=$(classify_objects "$(with_product_files env LC_ALL=C grep -rsahoE \
+    'CREATE (TABLE|TYPE|(MATERIALIZED )?VIEW) (IF NOT EXISTS )?[`"]?[A-Za-z0-9_]+' -- </dev/null | sed 's/.*[ `"]//' | sort -u)")
+}
+
+classify_objects() {
+  printf '%s\n' "$catalog" | PREFIX=${table_prefix:-} NAMES=${own_tables:+$own_tables $1} LC_ALL=C awk -F '\t' -v OFS='\t' '
+    function is_own(name,    i) {
+      if (patterns) return name ~ known
+      for (i in longer) if (index(name, i) == 1) return 0
+      return name != "" && substr(name, 1, length(prefix)) == prefix
+    }
+    NF { row[++rows] = $0; exists[tolower($5)] }
+    END {
+      prefix = tolower(ENVIRON["PREFIX"]); patterns = split(tolower(ENVIRON["NAMES"]), pattern, " ")
+      for (n = 1; n <= patterns; n++) known = known (n > 1 ? "|" : "^(") pattern[n] (n < patterns ? "" : ")$")
+      # A second Nextcloud may have a prefix that begins with this one. Each has these two tables.
+      for (name in exists) {
+        other = name
+        if (sub(/appconfig$/, "", other) && length(other) > length(prefix) && (other "filecache") in exists) longer[other]
+      }
+      for (n = 1; n <= rows; n++) { $0 = row[n]; if (is_own(tolower($5))) { own[n]; own_id[$4]; own_owner[$6]; any = 1 } }
+      for (n = 1; n <= rows; n++) {
+        $0 = row[n]; tied = ""
+        if (!(n in own)) for (i = split($7, needed, ","); i; i--) if (needed[i] in own_id) tied = "tied"
+        # Plugins use the same account as the product.
+        print ((n in own) ? "own" : (patterns && $5 != "" && (!any || ($6 in own_owner))) ? "unknown" : "foreign"), $1, $2, $3, $4, tied
+      }
+    }'
+}
+
+# listed STATES: the lines of $objects with one of these states, which | separates.
+listed() { printf '%s\n' "${objects:-}" | awk -F '\t' -v states="^($1)\$" '$1 ~ states'; }
+
+# without_others PROGRAM: filters a dump with awk. The array "other" has SCHEMA.NAME of each object that stays.
+without_others() {
+  LC_ALL=C awk 'BEGIN { while ((getline line <"/dev/fd/3") > 0) if (split(line, field, "\t")) other[field[3] "." field[4]] }'"$1" 3<<EOF
+$(listed 'foreign|unknown')
+EOF
+}
+
+# Prints the database's lines of the inventory. Tables are grouped by their first word, so that an operator has few names to accept.
+database_inventory() (
+  name=$(printf '%s\n' "$database" | sed -E "s/.*dbname *= *'?([^' ]*).*/\\1/; s/\\?.*//; s,.*/,,; s/.*=.*/$type/; s/[|]/_/g")
+  export PGCONNECT_TIMEOUT=5
+  list_objects 2>/dev/null || { echo "data=uncovered|database $name|its tables cannot be listed" && exit; }
+  [ "$type" != sqlite ] || whole=${ROTA_COMPOSE_SERVICE:-}
+  printf '%s\n' "$objects" | tr '|' _ | NAME=$name awk -F '\t' -v whole="${whole:-}" '
+    function report(state, detail) {
+      group = $4; sub(/_.*/, "_*", group); group = "tables " ENVIRON["NAME"] "." group
+      if (!((state, group) in seen) && ++groups[state] > 6) group = "more " state " tables in " ENVIRON["NAME"]
+      if (!((state, group) in seen)) lines = lines "data=" state "|" group "|" detail "\n"
+      seen[state, group]
+    }
+    $1 == "own" { tables += $2 == "TABLE"; next }
+    $6 == "tied" { report("uncovered", $4 " is not restored, but relies on tables that are"); next }
+    $2 != "TABLE" { next }
+    whole != "" { report("uncovered", "not known to belong to the product, but restored with its volume"); next }
+    $1 == "unknown" { report("uncovered", "not known to belong to the product, so a rollback does not restore " $4); next }
+    { foreign[NR] = $0 }
+    END {
+      for (n = 1; n <= NR; n++) if (n in foreign) { $0 = foreign[n]; report("foreign", "such as " $4) }
+      print "data=" (tables ? "restored" : "uncovered") "|database " ENVIRON["NAME"] "|" (tables ? "the tables of the product" : "has no table of the product")
+      printf "%s", lines
+    }' | awk -F '|' '!seen[$2]++'
+)
+
 # PostgreSQL
 
-postgresql_export() { postgresql_run pg_dump "$@" --no-password --exclude-table=rota_restore; }
+postgresql_export() {
+  list_objects || return
+  while IFS= read -r table; do [ -z "$table" ] || set -- "$@" --exclude-table="$table"; done <<EOF
+$(listed foreign | awk -F '\t' '$2 ~ /TABLE|VIEW|SEQUENCE/ { gsub(/"/, "\"\""); print "\"" $3 "\".\"" $4 "\"" }')
+EOF
+  postgresql_run pg_dump "$@" --no-password --exclude-table=rota_restore
+}
 
-# Lists what a restore drops, as (step, kind, name, owner). Members of extensions are not in the dump and stay.
-postgresql_objects="
-  SELECT step, kind, (pg_identify_object(catalog, id, 0)).identity AS name, owner FROM (
-    SELECT pg_class.tableoid, oid, relnamespace, relowner, step, kind FROM pg_class JOIN (VALUES ('v', 1, 'VIEW'), ('m', 2, 'MATERIALIZED VIEW'),
-      ('f', 3, 'FOREIGN TABLE'), ('r', 4, 'TABLE'), ('p', 4, 'TABLE'), ('S', 5, 'SEQUENCE'), ('c', 7, 'TYPE')) k (code, step, kind)
-      ON code = relkind::text AND relname <> 'rota_restore'
-    UNION ALL SELECT tableoid, oid, pronamespace, proowner, 6, 'ROUTINE' FROM pg_proc
-    UNION ALL SELECT tableoid, oid, typnamespace, typowner, 7, 'TYPE' FROM pg_type WHERE typtype IN ('d', 'e', 'r')
-  ) o (catalog, id, namespace, owner, step, kind)
-  WHERE namespace IN (SELECT oid FROM pg_namespace WHERE nspname = ANY (current_schemas(false)))
-    AND NOT EXISTS (SELECT FROM pg_depend WHERE deptype = 'e' AND objid IN (id, (SELECT reltype FROM pg_class WHERE oid = id)))"
+# Members of extensions are not in a dump, and stay.
+postgresql_catalog="
+  SELECT * FROM (
+    SELECT pg_class.tableoid, oid, relnamespace, relowner, step, kind, relname FROM pg_class JOIN (VALUES ('v', 1, 'VIEW'),
+      ('m', 2, 'MATERIALIZED VIEW'), ('f', 3, 'FOREIGN TABLE'), ('r', 4, 'TABLE'), ('p', 4, 'TABLE'), ('S', 5, 'SEQUENCE'), ('c', 7, 'TYPE')
+    ) k (code, step, kind) ON code = relkind::text AND relname <> 'rota_restore'
+    UNION ALL SELECT tableoid, oid, pronamespace, proowner, 6, 'ROUTINE', proname FROM pg_proc
+    UNION ALL SELECT tableoid, oid, typnamespace, typowner, 7, 'TYPE', typname FROM pg_type WHERE typtype IN ('d', 'e', 'r')
+  ) o (catalog, id, namespace, owner, step, kind, name)
+  WHERE namespace IN (SELECT oid FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema)')
+    AND id NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e'
+      UNION SELECT oid FROM pg_class WHERE reltype IN (SELECT objid FROM pg_depend WHERE deptype = 'e'))"
+
+# A view of this account relies on no table, because a restore detaches it.
+postgresql_listing() {
+  echo "SELECT array_to_string(ARRAY(SELECT regexp_replace(coalesce(field, ''), '[[:cntrl:]]', '?', 'g') FROM unnest(fields) field), chr(9)) FROM (
+    SELECT ARRAY[kind, nspname::text, name::text, id::text,
+      CASE WHEN catalog = 'pg_class'::regclass THEN
+        (SELECT relname::text FROM pg_class WHERE pg_table_is_visible(oid) AND oid = coalesce((SELECT refobjid FROM pg_depend
+          WHERE (classid, objid, refclassid) = (catalog, id, catalog) AND deptype IN ('a', 'i') LIMIT 1), id))
+      WHEN nspname = ANY (current_schemas(false)) THEN name::text END, owner::text,
+      (SELECT string_agg(DISTINCT refobjid::text, ',') FROM (SELECT catalog, id
+        UNION ALL SELECT tableoid, oid FROM pg_constraint WHERE conrelid = id
+        UNION ALL SELECT tableoid, oid FROM pg_rewrite WHERE ev_class = id AND NOT (kind = 'VIEW' AND pg_has_role(owner, 'USAGE'))
+      ) part (classid, objid) JOIN pg_depend USING (classid, objid))]
+    FROM ($postgresql_catalog) o JOIN pg_namespace ON oid = namespace
+    UNION ALL SELECT ARRAY['SCHEMA', '-', nspname::text, oid::text, '', '', ''] FROM pg_namespace
+      WHERE nspname <> ALL (current_schemas(false)) AND nspname !~ '^(pg_|information_schema)'
+  ) l (fields) ORDER BY fields;"
+}
+
+postgresql_own_ids() { echo "'{$(listed own | awk -F '\t' '{ print $5 }' | paste -sd , -)}'::oid[]"; }
+
+# After list_objects: prints a query for what a restore drops, as (step, kind, name, owner).
+postgresql_own_objects() {
+  echo "SELECT step, kind, (pg_identify_object(catalog, id, 0)).identity AS name, owner FROM ($postgresql_catalog) o WHERE id = ANY ($(postgresql_own_ids))"
+}
+
+# Other views and foreign keys would keep the product's tables from being dropped. This detaches them, and sets :attach to what undoes it.
+# A view is not dropped, so it keeps its privileges and what depends on it.
+postgresql_detach() {
+  own=$(postgresql_own_ids)
+  printf '%s\n' "SELECT coalesce(string_agg(detach, ';'), '') AS detach, coalesce(string_agg(attach, ';'), '') AS attach FROM (
+    SELECT format('CREATE OR REPLACE VIEW %s AS SELECT %s', oid::regclass, (SELECT string_agg(
+        format('NULL::%s AS %I', format_type(atttypid, atttypmod), attname), ', ' ORDER BY attnum) FROM pg_attribute WHERE attrelid = v.oid)),
+      format('CREATE OR REPLACE VIEW %s %s AS %s', oid::regclass, 'WITH (' || array_to_string(reloptions, ', ') || ')', pg_get_viewdef(oid))
+    FROM pg_class v WHERE relkind = 'v' AND oid <> ALL ($own)
+      AND oid IN (SELECT ev_class FROM pg_rewrite r JOIN pg_depend ON (classid, objid) = (r.tableoid, r.oid) WHERE refobjid = ANY ($own))
+    UNION ALL SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname),
+      format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid))
+    FROM pg_constraint WHERE confrelid = ANY ($own) AND conrelid <> ALL ($own) AND conislocal
+  ) s (detach, attach) \\gset" "SELECT :'detach' \\gexec"
+}
+
+# A comment names each entry of a dump. An entry that belongs to a table begins with the table's name, except for an index.
+# shellcheck disable=SC2016 # an awk program
+postgresql_filter='
+  function is_other(name) {
+    gsub(/"/, "", name)
+    while (!(name in other)) if (!sub(/[ .(][^ .(]*$/, "", name)) return 0
+    return 1
+  }
+  copying { copying = $0 != "\\."; if (!skip) print; next }
+  /^COPY .* FROM stdin;$/ { copying = 1 }
+  /^-- (Data for )?Name: .*; Type: .*; Schema: / {
+    split($0, part, /Name: |; Type: |; Schema: |; Owner: /)
+    if (part[3] == "ACL") sub(/^[A-Z]+ (TABLE )?/, "", part[2])
+    if (part[3] != "COMMENT") skip = is_other(part[4] "." part[2])
+  }
+  part[3] == "INDEX" && /^CREATE (UNIQUE )?INDEX / { table = $0; sub(/ USING .*/, "", table); sub(/.* ON (ONLY )?/, "", table); skip = is_other(table) }
+  /^-- PostgreSQL database dump complete/ { skip = 0 }
+  # Clients from version 17 on set a parameter that older servers reject.
+  /^SET transaction_timeout = 0;$/ { next }
+  !skip || /^SET default_/'
 
 # postgresql_statements FILE [OPTION]...: prints a dump as SQL. The options are for pg_restore.
 # Schemas are not dropped, so they are not created again and keep their default privileges, which may be another role's.
@@ -194,17 +347,17 @@ postgresql_script() { postgresql_statements "$1"; }
 
 # One transaction, committed only if the whole dump was read. To skip the restore, BEFORE prints "restored" and quits.
 postgresql_restore() {
-  # A plain dump holds the whole database. An archive holds some schemas, and nothing outside them may be dropped.
-  if starts_with "$1" PGDMP; then dependents=RESTRICT; else dependents=CASCADE; fi
+  list_objects || fail "cannot list the tables of $(database_label)"
+  # An archive holds only some schemas.
+  if starts_with "$1" PGDMP || [ -n "$(listed 'foreign|unknown')" ]; then dependents=RESTRICT; else dependents=CASCADE; fi
   problem=$(
     exec 2>&1
     {
-      printf '%s\n' 'BEGIN;' "$2" "SET LOCAL lock_timeout = '60s'; SET LOCAL client_min_messages = error;
-        SELECT format('DROP %s IF EXISTS %s $dependents', kind, string_agg(name, ', ')) FROM ($postgresql_objects) o
+      printf '%s\n' 'BEGIN;' "$2" "SET LOCAL lock_timeout = '60s'; SET LOCAL client_min_messages = error; SET LOCAL search_path = '';" \
+        "$(postgresql_detach)" "SELECT format('DROP %s IF EXISTS %s $dependents', kind, string_agg(name, ', ')) FROM ($(postgresql_own_objects)) o
         GROUP BY step, kind ORDER BY step \\gexec"
-      postgresql_script "$1" && printf '%s\n' "$3" "COMMIT; RESET ALL; SELECT 'restored';"
-      # Clients from version 17 on set a parameter that older servers reject.
-    } | LC_ALL=C sed '/^COPY /,/^\\\.$/!{/^SET transaction_timeout = 0;$/d;}' | database_sql | grep -x restored >/dev/null
+      postgresql_script "$1" && printf '%s\n' "SELECT :'attach' \\gexec" "$3" "COMMIT; RESET ALL; SELECT 'restored';"
+    } | without_others "$postgresql_filter" | database_sql | grep -x restored >/dev/null
   ) || fail "cannot restore $(database_label): $problem"
 }
 
@@ -212,12 +365,45 @@ postgresql_restore() {
 
 mysql_export() {
   case " $* " in *" --lock-tables "*) ;; *) set -- --single-transaction "$@" ;; esac
+  # A product whose tables have no prefix has no foreign ones here, only unknown ones, which are dumped.
+  objects=''
+  if [ -n "${table_prefix:-}" ]; then list_objects || return; fi
+  while IFS= read -r table; do [ -z "$table" ] || set -- "$@" --ignore-table="$database.$table"; done <<EOF
+$(listed foreign | awk -F '\t' '$2 ~ /TABLE|VIEW|SEQUENCE/ { print $4 }')
+EOF
   mysql_run "${dumper:-mysqldump}" --quick --default-character-set=utf8mb4 --comments --no-tablespaces --hex-blob \
     --ignore-table="$database.rota_restore" "$@" -- "$database" ${only_table:+"$only_table"}
 }
 
+mysql_listing() {
+  echo "SELECT if(table_type IN ('VIEW', 'SEQUENCE'), table_type, 'TABLE'), '', table_name, table_name, table_name, '', coalesce(needed, '')
+    FROM information_schema.tables LEFT JOIN (SELECT table_name, group_concat(referenced_table_name) AS needed
+      FROM information_schema.referential_constraints WHERE constraint_schema = database() AND unique_constraint_schema = database()
+      GROUP BY table_name) r USING (table_name)
+    WHERE table_schema = database() AND table_name <> 'rota_restore' ORDER BY table_name;
+    SELECT routine_type, '', routine_name, routine_name, routine_name, '', '' FROM information_schema.routines WHERE routine_schema = database();
+    SELECT 'EVENT', '', event_name, event_name, event_name, '', '' FROM information_schema.events WHERE event_schema = database();"
+}
+
+# The statements for an object begin with its DROP or CREATE. The bodies of routines and triggers are between DELIMITER lines.
+# shellcheck disable=SC2016 # an awk program
+mysql_filter='
+  /^INSERT / { if (!skip) print; next }
+  /^DELIMITER / { in_body = $2 != ";"; print; next }
+  /^\/\*![0-9]+ DROP EVENT / || !in_body && /^(\/\*![0-9]+ )?(DROP|CREATE) (TABLE|VIEW|SEQUENCE|PROCEDURE|FUNCTION) / {
+    match($0, /`([^`]|``)*`/); name = substr($0, RSTART + 1, RLENGTH - 2); gsub(/``/, "`", name)
+    skip = ("." name) in other
+  }
+  /^-- Dump completed/ { skip = 0 }
+  !in_body && /^(\/\*![0-9]+ )?(DROP DATABASE|CREATE DATABASE|USE) / { next }
+  !skip || /^\/\*![0-9]+ SET / || !in_body && /^SET /'
+
 # Not atomic, but it can be repeated. Only a privileged account may create a view or trigger for another, such as root.
 mysql_restore() {
+  # Only a dump with --databases stands for the routines too. A restore by an earlier release may have dropped its database.
+  creation=$(head -n 50 "$1" | grep -a '^CREATE DATABASE ') && kinds=. || kinds='TABLE|VIEW|SEQUENCE'
+  { [ -z "$creation" ] || printf '%s\n' "$creation" | mysql_server_sql; } && list_objects || fail "cannot list the tables of $(database_label)"
+  drops=$(listed own | awk -F '\t' -v kinds="$kinds" '$2 ~ kinds { gsub(/`/, "``"); print "DROP " $2 " IF EXISTS `" $4 "`;" }')
   mysql_load "$@" cat && return
   case $problem in
     *'ERROR 1227 '*)
@@ -235,18 +421,10 @@ mysql_without_definers() { LC_ALL=C sed -E '\#^(/\*!|CREATE )#s/DEFINER=`[^`]*`(
 
 # mysql_load FILE BEFORE AFTER READER: sets problem if it fails.
 mysql_load() {
-  selected='' drops=''
-  # A dump made with --add-drop-database needs no database, which an interrupted restore may have dropped.
-  if ! head -n 50 "$1" | grep -aq '^CREATE DATABASE '; then
-    selected=--database=$database
-    drops=$(echo "SELECT concat('DROP ', if(table_type = 'VIEW', 'VIEW', 'TABLE'), ' \`', replace(table_name, '\`', '\`\`'), '\`;')
-      FROM information_schema.tables WHERE table_schema = database() AND table_name <> 'rota_restore';" | database_sql) ||
-      fail "cannot list the tables of $(database_label)"
-  fi
   problem=$(
     exec 2>&1
-    { printf '%s\n' "$2" 'SET foreign_key_checks = 0;' "$drops" && "$4" "$1" && printf '%s\n' "$3" "SELECT 'restored';"; } |
-      mysql_server_sql ${selected:+"$selected"} | grep -x restored >/dev/null
+    { printf '%s\n' "$2" 'SET foreign_key_checks = 0;' "$drops" && "$4" "$1" && printf '%s\n' '' '-- Dump completed' "$3" "SELECT 'restored';"; } |
+      without_others "$mysql_filter" | database_sql | grep -x restored >/dev/null
   )
 }
 
@@ -266,8 +444,37 @@ sqlite_verify_copy() {
   [ "$verdict" = ok ] || { printf '%s\n' "$verdict" >&2 && false; }
 }
 
+sqlite_listing() {
+  echo "SELECT upper(type) || char(9, 9) || shown || char(9) || shown || char(9) || shown || char(9, 9)
+      || coalesce((SELECT group_concat(\"table\") FROM pragma_foreign_key_list(name) WHERE \"table\" NOT GLOB '*[^ -~]*'), '')
+    FROM (SELECT type, name, replace(replace(name, char(10), '?'), char(9), '?') AS shown FROM sqlite_master)
+    WHERE type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' ORDER BY name;"
+}
+
+# Whether the file has objects that are not the product's. One that is missing or damaged has nothing to keep.
+sqlite_is_shared() {
+  objects=''
+  [ -n "${table_prefix:-}${own_tables:-}" ] && [ -e "$database" ] || return 1
+  if problem=$(sqlite_listing | database_sql 2>&1 >/dev/null) && list_objects; then [ -n "$(listed 'foreign|unknown')" ]; return; fi
+  case $problem in *malformed* | *'not a database'*) return 1 ;; esac
+  fail "cannot list the tables of $(database_label): $problem"
+}
+
+sqlite_drops() { listed "$1" | awk -F '\t' '{ gsub(/"/, "\"\""); print "DROP " $2 " IF EXISTS \"" $4 "\";" }'; }
+
+# Replaces the product's tables with those of the copy, in one transaction.
+sqlite_merge() {
+  sqlite_drops 'foreign|unknown' | sqlite_run "$database.rota-copy" || return
+  {
+    echo 'BEGIN IMMEDIATE;' && sqlite_drops own && echo 'CREATE TEMP TABLE rota_others AS SELECT name FROM main.sqlite_master;'
+    sqlite_run "$database.rota-copy" .dump |
+      LC_ALL=C sed "1,3{/^BEGIN TRANSACTION;\$/d;}; s/^\\(DELETE FROM sqlite_sequence\\);\$/\\1 WHERE name NOT IN rota_others;/; \$s/^COMMIT;\$/& SELECT 'restored';/"
+  } | database_sql | grep -x restored >/dev/null
+}
+
 # The new file is built beside the database, so a failure leaves the database unchanged.
 sqlite_restore() {
+  if sqlite_is_shared; then in_place=yes; else in_place=''; fi
   (
     umask 077
     trap 'as_owner rm -f "$database.rota-copy"' EXIT
@@ -276,6 +483,10 @@ sqlite_restore() {
       as_owner dd of="$database.rota-copy" bs=1M conv=fsync status=none <"$1" || exit
     else
       sqlite_run "$database.rota-copy" <"$1" || exit
+    fi
+    if [ -n "$in_place" ]; then
+      sqlite_merge
+      exit
     fi
     # It may have inherited an ACL from its directory.
     case $(as_owner ls -ld "$database.rota-copy") in ??????????+*) as_owner setfacl -b "$database.rota-copy" || exit ;; esac

@@ -93,6 +93,8 @@ rehearsal_login() (
 
 rehearsal_load() (
   use_copy
+  # shellcheck disable=SC2034 # the copy gets all that the dump has
+  table_prefix='' own_tables=''
   database_restore "$1"
   case $type in
     postgresql) echo 'SET client_min_messages = error; ANALYZE;' | database_sql ;;

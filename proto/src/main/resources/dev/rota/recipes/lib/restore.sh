@@ -37,6 +37,16 @@ require_replaceable() {
   require_access "$1"
 }
 
+# An SQLite file in $directory that has another application's tables takes the place of the saved one. database_restore then restores the rest.
+keep_other_tables() (
+  [ "${type:-}" = sqlite ] || exit 0
+  file=$(readlink -m "${database:-/}") inside=$(readlink -m "$directory")/
+  case $file in "$inside"*) file=$saved/${file#"$inside"} ;; *) exit 0 ;; esac
+  [ -f "$file" ] && sqlite_is_shared || exit 0
+  rm -f "$file-wal" "$file-shm" "$file-journal" && sqlite_export >"$file.rota-current" &&
+    cp --attributes-only --preserve=all "$file" "$file.rota-current" && mv "$file.rota-current" "$file"
+)
+
 # restore_directory DIRECTORY SAVED: replaces only the content, as the directory may be a link or a mount. A marker tells other nodes.
 restore_directory() {
   directory=$1 saved=$2
@@ -49,6 +59,7 @@ restore_directory() {
   require_access "$saved"
   find "$saved/" -name lost+found ! -readable -prune -exec rmdir {} + 2>/dev/null
   echo "== $directory"
+  keep_other_tables || exit 1
   replace_path "$saved" "$directory" || exit 1
   # The backup may have an earlier marker, to which this one is linked now.
   rm -f "$directory/.rota-restore" && echo "$hop" >"$directory/.rota-restore" || exit 1

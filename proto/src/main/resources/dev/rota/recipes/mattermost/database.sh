@@ -2,11 +2,14 @@
 # shellcheck disable=SC2119 # the options of database_check are optional
 # The database that all nodes share:
 #   sh database check postgres|mysql NAME PASSWORD-FILE RELEASE
+#   sh database inventory postgres|mysql NAME PASSWORD-FILE
 #   sh database dump|restore postgres|mysql NAME PASSWORD-FILE DIRECTORY [HOP CLAIM-SQL]
 command=$1 database=$3 secret=$4 label='the database'
 if [ "$2" = mysql ]; then type=mysql; else type=postgresql; fi
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
+# shellcheck source=tables.sh
+. "$ROTA_TABLES_LIB"
 
 fail() { printf 'error: %s\n' "$*"; exit 1; }
 
@@ -17,8 +20,9 @@ case $command-$type in
       *) fail "Mattermost $5 does not run with MySQL: move the database to PostgreSQL first" ;;
     esac
     ;;
+  inventory-*) database_inventory ;;
   check-postgresql) database_check ;;
-  dump-mysql) database_dump "$5/database.sql" --add-drop-database --databases ;;
+  dump-mysql) database_dump "$5/database.sql" --databases ;;
   # Only an extension's owner may restore the comments on it.
   dump-postgresql) database_dump "$5/database.sql" --no-comments ;;
   # The nodes restore their own dumps one after the other, and the last one stays.

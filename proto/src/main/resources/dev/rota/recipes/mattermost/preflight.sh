@@ -7,6 +7,8 @@ database=$2 secret=$3 url=$4 version=$5 previous=$6 label='the database'
 if [ "$1" = mysql ]; then type=mysql table=Systems; else type=postgresql table=systems; fi
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
+# shellcheck source=tables.sh
+. "$ROTA_TABLES_LIB"
 
 own_sql() { server_sql "$driver" "$source"; }
 
@@ -45,16 +47,14 @@ check_version() {
 
 # postgresql_obstacle CONNECTION start|restore: prints the first reason why it would fail.
 postgresql_obstacle() {
+  list_objects || return
   "$1" <<EOF
 SELECT problem FROM (
   SELECT 1, 'the database is read-only; connect to the primary' WHERE current_setting('transaction_read_only')::boolean
   UNION ALL SELECT 2, format('%1\$I lacks CREATE on the schema %2\$s; run GRANT CREATE ON SCHEMA %2\$s TO %1\$I', current_user, relnamespace::regnamespace)
     FROM pg_class WHERE oid = 'systems'::regclass AND NOT has_schema_privilege(relnamespace, 'CREATE')
   UNION ALL SELECT 3, format('%1\$I does not own %2\$s; run ALTER %3\$s %2\$s OWNER TO %1\$I', current_user, name, kind)
-    FROM ($postgresql_objects) o WHERE NOT pg_has_role(owner, 'USAGE') AND ('$2' = 'restore' OR (kind = 'TABLE' AND '$version' <> '$previous'))
-  UNION ALL SELECT 4, format('the table %I.%I is outside the search path; move it to another database', schemaname, tablename)
-    FROM pg_tables WHERE '$2' = 'restore' AND schemaname <> ALL (current_schemas(false)) AND schemaname !~ '^(pg_|information_schema)'
-      AND NOT EXISTS (SELECT FROM pg_depend JOIN pg_class ON objid = pg_class.oid WHERE deptype = 'e' AND relname = tablename)
+    FROM ($(postgresql_own_objects)) o WHERE NOT pg_has_role(owner, 'USAGE') AND ('$2' = 'restore' OR (kind = 'TABLE' AND '$version' <> '$previous'))
 ) p (rank, problem) ORDER BY rank, problem LIMIT 1;
 EOF
 }

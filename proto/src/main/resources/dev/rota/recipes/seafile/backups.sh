@@ -12,6 +12,8 @@ case $command in
 esac
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
+# shellcheck source=tables.sh
+. "$ROTA_TABLES_LIB"
 # shellcheck source=../lib/replace.sh
 . "$ROTA_REPLACE_LIB"
 # shellcheck source=../lib/restore.sh
@@ -56,7 +58,7 @@ restore() {
   fi
   keep_secret
   [ ! -e "$dumps/seahub_settings.py" ] || replace_path "$dumps/seahub_settings.py" "$top/seahub_settings.py" || exit 1
-  if [ "$type" = mysql ]; then restore_once restore_shared "$@"; fi
+  if [ "$type" = mysql ]; then restore_once restore_shared "$@"; else database=$top/seafile-data/seafile.db; fi
   restore_directories "$@"
   if [ "$type" = sqlite ]; then
     printf '%s\n' "$files" | while read -r file; do
