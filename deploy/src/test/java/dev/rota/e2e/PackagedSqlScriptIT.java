@@ -80,6 +80,7 @@ class PackagedSqlScriptIT {
                             "auto_schema=yes",
                             "apply_sql=yes",
                             "old_hats=no");
+            assertThat(node.sh("database inventory").lines()).hasSize(3).allMatch(line -> line.startsWith("data=restored|"));
             assertThat(node.sh("database health; database check; stat -c %a /srv/state/sql* | sort -u"))
                     .isEqualTo("600");
         }
@@ -164,8 +165,8 @@ class PackagedSqlScriptIT {
         void dumpsOnlyWhatThisNodeIsResponsibleFor() throws IOException, InterruptedException {
             assertThat(
                             node.sh(
-                                    "export ROTA_SQL_BACKUP=no; database dump /srv/dump yes; test ! -e /srv/dump; database facts"))
-                    .contains("warning=sql_backup is off");
+                                    "export ROTA_SQL_BACKUP=no; database dump /srv/dump yes; test ! -e /srv/dump; database inventory"))
+                    .contains("data=uncovered|database ", "sql_backup is off");
             assertThat(node.sh("database dump /srv/dump ''; database restorable /srv/dump ''")
                             .lines())
                     .hasSize(database == Database.SQLITE ? 2 : 0);

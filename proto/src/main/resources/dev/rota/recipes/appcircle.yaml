@@ -57,6 +57,7 @@ parameters:
   images: {default: "", about: "For a host without a registry: a directory with each release's offline images in a sub-directory named after its version."}
   page: {default: "", about: "Address of the login page; empty: the subdomain of webApp, by default my, below external.mainDomain in global.yaml."}
 user: "${user}"
+survey: {run: [sh, "${script.volumes}", inventory, "${snapshot}", "${root}/projects", ""], each: '^(?<name>\w+)=(?<value>.*)$'}
 health:
   # Its exit code is undocumented.
   - {run: ["${root}/ac-self-hosted.sh", -n, "${project}", check], dir: "${root}", exit: any, expect: ['All services are running successfully\. Project name is ${project}'], reject: ['Services are not started']}

@@ -134,7 +134,8 @@ environment:
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
 discover: {run: [sh, "${script.layout}", discover, "${script.container}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey:
-  run: [sh, -c, 'if [ -n "$ROTA_COMPOSE_SERVICE" ]; then exec sh "$0" survey; else exec sh "$@"; fi', "${script.container}",
+  run: [sh, -c, 'sh "$@"; shift 6; if [ -n "$ROTA_COMPOSE_SERVICE" ]; then exec sh "$0" survey; else exec sh "$@"; fi', "${script.container}",
+        "${script.inventory}", "${database}", "${database_name}", "${database_password}", "${data}", "${skip}",
         "${script.installation}", survey, Mattermost, "${root}", bin, '(^|/)mattermost$', /mattermost/bin/mattermost]
   each: '^(?<name>\w+)=(?<value>.*)$'
 health:
@@ -612,6 +613,7 @@ scripts:
   install: {file: mattermost/install.sh}
   files: {file: mattermost/files.sh}
   database: {file: mattermost/database.sh}
+  inventory: {file: mattermost/inventory.sh}
   tables: {file: mattermost/tables.sh}
   claim: {file: mattermost/claim.sql}
   edition: {file: mattermost/edition.sh}

@@ -125,7 +125,9 @@ discover:
   each: '^(?<name>\w+)=(?<value>.*)$'
 survey:
   run: [sh, -c, 'case $1 in seafile-server) echo edition=community ;; seafile-pro-server) echo edition=pro ;; esac; shift;
+          sh "$@"; shift 9;
           if [ -n "$ROTA_COMPOSE_SERVICE" ]; then exec sh "$0" survey; else echo runs_in=host; exec sh "$@"; fi', "${script.container}", "${package}",
+        "${script.inventory}", "${client}", "${dump_options}", "${databases}", "${top}", "${conf}", "${libraries}", "${skip}", "${search_index}",
         "${script.installation}", survey, Seafile, "${top}", seafile-server-latest/seafile.sh, "seaf-[s]erver", /scripts/enterpoint.sh]
   each: '^(?<name>\w+)=(?<value>.*)$'
 user: "${user}"
@@ -235,12 +237,12 @@ phases:
         when: {compose: ""}
         wait: true
         until: [{backup_fits: ["${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]}]
-        unless: [{run: [test, "${hop.migrations}", "=", minor-upgrade.sh]}]
+        unless: [{run: [test, "${hop.mode} ${hop.migrations}", "=", soft minor-upgrade.sh]}]
         within: 1s
       - title: the backup can be restored
         when: {compose: ""}
         run: [sh, "${script.backups}", check, "", "", "", "${work}/rota/restored", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
-        unless: [{run: [sh, -c, '[ -z "$0" ] || [ "$1" = minor-upgrade.sh ]', "${hop.backup}", "${hop.migrations}"]}]
+        unless: [{run: [sh, -c, '[ -z "$0" ] || [ "$1" = "soft minor-upgrade.sh" ]', "${hop.backup}", "${hop.mode} ${hop.migrations}"]}]
       - title: the new release has every upgrade script
         run:
           - sh
@@ -283,12 +285,12 @@ phases:
       - title: archive databases, configuration and libraries
         when: {compose: ""}
         archive: {paths: ["${work}/rota/dump", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"], to: "${backup.dir}/seafile.tar.zst"}
-        unless: [{run: [test, "${hop.migrations}", "=", minor-upgrade.sh]}]
-      # A maintenance release does not touch the libraries, and the other nodes keep writing to them.
+        unless: [{run: [test, "${hop.mode} ${hop.migrations}", "=", soft minor-upgrade.sh]}]
+      # A maintenance release does not touch the libraries, the other nodes keep writing to them, and only a full stop's backup is restored.
       - title: archive databases and configuration
         when: {compose: ""}
         archive: {paths: ["${work}/rota/dump", "${conf}"], to: "${backup.dir}/seafile.tar.zst"}
-        unless: [{run: [test, "${hop.migrations}", "!=", minor-upgrade.sh]}]
+        unless: [{run: [test, "${hop.mode} ${hop.migrations}", "!=", soft minor-upgrade.sh]}]
       - when: {compose: .+}
         compose: {do: volumes}
       - title: archive databases and volumes
@@ -651,6 +653,7 @@ scripts:
   needs: {file: seafile/needs.sh}
   migrations: {file: seafile/migrations.sh}
   backups: {file: seafile/backups.sh}
+  inventory: {file: seafile/inventory.sh}
   tables: {file: seafile/tables.sh}
   reinstall: {file: seafile/reinstall.sh}
   preflight: {file: seafile/preflight.sh}

@@ -291,6 +291,7 @@ class MattermostScriptsTest {
     @Test
     void aDatabaseThatCannotBeDumpedIsFoundOutBeforeAnythingStops() throws IOException, InterruptedException {
         String title = "the database can be dumped";
+        chat.program("psql", "cat >/dev/null");
         chat.program("pg_dump", "[ \"$1\" = --schema-only ]");
         chat.with("release.version", "11.4.2");
         assertThat(chat.run(Phase.CHECK, title).asWanted()).isTrue();
@@ -472,6 +473,7 @@ class MattermostScriptsTest {
     @Test
     void aDumpThatBreaksOffIsNoBackup() throws IOException, InterruptedException {
         Path dump = top.resolve("chat.rota/dump/database.sql");
+        chat.program("psql", "cat >/dev/null");
         chat.program("pg_dump", "echo 'CREATE TABLE posts ();'");
         Ended broken = chat.run(Phase.BACKUP, "dump the database");
         assertThat(broken.code()).isEqualTo(1);
@@ -487,12 +489,12 @@ class MattermostScriptsTest {
     }
 
     @Test
-    void aDatabaseOfMySqlIsReplacedAsAWholeByOneNodeAfterTheOther() throws IOException, InterruptedException {
+    void aDatabaseOfMySqlIsRestoredByOneNodeAfterTheOther() throws IOException, InterruptedException {
         chat.with("database", "mysql").with("hop.id", "talk-1.1");
         chat.program("mysqldump", "echo \"-- $*\"; echo 'CREATE DATABASE m;'; echo '-- Dump completed on today'");
         assertThat(chat.run(Phase.BACKUP, "dump the database").code()).isZero();
         Path dump = top.resolve("chat.rota/dump/database.sql");
-        assertThat(dump).content().contains("--add-drop-database --databases -- mattermost");
+        assertThat(dump).content().contains("--databases -- mattermost").doesNotContain("--add-drop-database");
         chat.text("chat.rota/restored/dump/database.sql", Files.readString(dump));
         chat.program("mysql", "cat >'" + top + "/received' && echo restored");
         assertThat(chat.run(Phase.RESTORE, true, "restore the database, once for all nodes")
@@ -501,7 +503,7 @@ class MattermostScriptsTest {
         assertThat(top.resolve("received"))
                 .content()
                 .startsWith("SELECT GET_LOCK('rota', 36000);\n")
-                .contains(Files.readString(dump));
+                .contains("-- Dump completed on today");
     }
 
     @Test

@@ -123,6 +123,16 @@ final class RecipeRun {
                 new Work.Run(command, Map.of(), Optional.empty(), Optional.empty(), List.of(0), List.of(), List.of()));
     }
 
+    /** The survey's inventory, as {@code STATE|NAME}, with paths relative to the directory. */
+    List<String> inventory() throws IOException, InterruptedException {
+        return run((Work.Run) recipe.installation().survey().orElseThrow().source())
+                .output()
+                .lines()
+                .filter(line -> line.startsWith("data="))
+                .map(line -> line.substring("data=".length(), line.lastIndexOf('|')).replace(directory + "/", ""))
+                .toList();
+    }
+
     /** The list of modules, as the product gives it. */
     String modules() throws IOException, InterruptedException {
         return run((Work.Run) recipe.modules().orElseThrow().list().source()).output();

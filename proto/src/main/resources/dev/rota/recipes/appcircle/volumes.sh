@@ -1,8 +1,13 @@
 # shellcheck shell=sh
 # Saves or restores the volumes with the operator's program: sh volumes take|restore PROGRAM DIRECTORY MANUAL-RESTORE-MARKER
+# Prints where the data is: sh volumes inventory PROGRAM PROJECTS ''
 verb=$1 program=$2 directory=$3 by_hand=$4
 
-if [ "$verb" = take ]; then
+if [ "$verb" = inventory ]; then
+  echo "data=restored|$directory|settings and secrets"
+  if [ -n "$program" ]; then state=restored how='saved by'; else state=uncovered how='restore them yourself, or set'; fi
+  echo "data=$state|volumes|databases, vault and object storage; $how the parameter snapshot"
+elif [ "$verb" = take ]; then
   umask 077
   rm -rf "${directory:?}" && mkdir -p "$directory" || exit 1
   [ -z "$program" ] || exec "$program" take "$directory"

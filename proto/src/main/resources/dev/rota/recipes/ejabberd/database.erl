@@ -66,6 +66,8 @@ OldHats = fun() ->
     case lists:member(true, [InMnesia | InSql]) of true -> [yes]; false -> [no || not lists:member(unknown, InSql)] end
 end,
 
+Clustered = fun() -> length(mnesia:system_info(db_nodes)) > 1 end,
+
 case Command of
     "facts" ->
         YesNo = fun(true) -> yes; (false) -> no end,
@@ -77,10 +79,9 @@ case Command of
             iolist_to_binary(["SELECT 1 FROM pg_class WHERE relkind IN ('r', 'p') AND pg_table_is_visible(oid) AND NOT pg_has_role(relowner, 'USAGE')"
                 " AND relname ~ '^(", lists:join("|", string:lexemes(Tables, " \n")), ")$'"]),
             1500)],
-        SeparateFiles = lists:member(sqlite, Types) andalso length(mnesia:system_info(db_nodes)) > 1,
         Obstacles = ["the database type is not supported" || Unsupported =/= []]
             ++ ["the virtual hosts use different database types" || length(Types) > 1]
-            ++ ["each node has its own SQLite file" || SeparateFiles]
+            ++ ["each node has its own SQLite file" || lists:member(sqlite, Types), Clustered()]
             ++ ["the database user does not own all tables" || NotOwned =/= []],
         Applies = Apply =:= "yes" andalso Obstacles =:= [],
         Say("storage=~s", [lists:join(",", lists:map(fun erlang:atom_to_list/1, Storage))]),
@@ -94,11 +95,25 @@ case Command of
         Converted = re:run(Version, "^(25\\.1[0-2]|2[6-9]\\.|[3-9]\\d\\.)") =/= nomatch,
         [Say("old_hats=~s", [Found]) || Found <- case Converted of true -> [no]; false -> OldHats() end],
         [Say("warning=apply_sql is ignored: ~s", [Obstacle]) || Apply =:= "yes", Obstacle <- Obstacles],
-        [Say("warning=Rota cannot back up or restore the ~s database; back it up before the rollout", [T]) || T <- Unsupported],
-        [Say("warning=each node has its own SQLite file; all are backed up, but a rollback restores only one node's", []) || SeparateFiles],
-        [Say("warning=sql_backup is off: Rota neither backs up nor restores the SQL database", []) || Backup =:= "no", Types =/= []],
         [Say("warning=the PostgreSQL user of ~ts does not own all tables, so a rollback cannot restore the dump", [Host])
          || Backup =/= "no", Host <- NotOwned];
+    %% The places other than the tables in SQL databases, which database.sh lists.
+    "inventory" ->
+        Modules = [Module || Host <- Hosts, Module <- Option(modules, Host)],
+        Used = [Backend || Host <- Hosts, Backend <- [Option(sm_db_type, Host) | Backends(Host)]]
+            ++ [Option(router_db_type, global) | [Backend || {_, #{ram_db_type := Backend}, _} <- Modules]]
+            ++ [ldap || {mod_shared_roster_ldap, _, _} <- Modules],
+        %% No table lists uploads, and a file never changes.
+        Uploads = [case Options of
+                       #{external_secret := <<>>, docroot := Directory} -> {left, Directory, "uploaded files, which never change"};
+                       _ -> {left, "upload service", "uploaded files, which never change"}
+                   end || {mod_http_upload, Options, _} <- Modules],
+        Places = [{restored, "Mnesia", ""}] ++ Uploads
+            ++ [{left, "Redis", "only sessions and routes"} || lists:member(redis, Used)]
+            ++ [{foreign, "LDAP", "accounts and profiles"} || lists:member(ldap, Used)]
+            ++ [{uncovered, "SQLite files", "all are backed up, but a rollback restores only one node's"}
+                || {_, Host} <- Databases, Type(Host) =:= sqlite, Backup =/= "no", Clustered()],
+        [Say("data=~s|~ts|~s", [State, Name, Detail]) || {State, Name, Detail} <- lists:usort(Places)];
     "health" ->
         [case Answer of
              {selected, _, [_]} -> ok;

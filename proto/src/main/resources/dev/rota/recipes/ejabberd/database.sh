@@ -1,6 +1,7 @@
 #!/bin/sh
 # SQL storage of an ejabberd node: sh database COMMAND
 #   facts                    what the planner needs to know, as NAME=VALUE lines
+#   inventory                where the data is, as data= lines
 #   health                   queries every database through the node
 #   check [DIR SHARED]       saves the node's connection settings and tries the client programs; with DIR, prints each dump's least size in KB
 #   messages SHARED          dumps old archived messages into ROTA_MESSAGES_DIR; with that variable, the next three commands use them
@@ -315,6 +316,19 @@ is_supported() { [ "$type" = postgresql ] || [ "$type" = mysql ] || [ "$type" = 
 
 belongs_in_backup() { [ "$ROTA_SQL_BACKUP" != no ] && { [ "$type" = sqlite ] || [ "$shared" = yes ]; }; }
 
+list_database() {
+  if ! is_supported; then
+    echo "data=uncovered|$type database of $database|Rota cannot back it up"
+  elif [ "$ROTA_SQL_BACKUP" = no ]; then
+    echo "data=uncovered|database ${database##*/}|the parameter sql_backup is off"
+  else
+    # A read lock would make ejabberd's writes fail.
+    # shellcheck disable=SC2317 # called by database_inventory
+    sqlite_run() { run_client sqlite3 -init /dev/null -batch -bail "file:$(printf %s "$1" | sed 's/%/%25/g; s/?/%3f/g; s/#/%23/g')?immutable=1"; }
+    ("${type}_connect" && database_inventory) 2>/dev/null || echo "data=uncovered|database ${database##*/}|Rota cannot connect to it"
+  fi
+}
+
 check_database() {
   is_supported || return 0
   [ "$ROTA_SQL_BACKUP" != no ] || [ "$ROTA_APPLY_SQL" = yes ] || return 0
@@ -484,6 +498,11 @@ shared=${3-yes}
 cd / # ejabberd's user may not be able to enter the agent's directory
 case ${1:-}/$# in
   facts/1 | health/1) ask_node "$1" ;;
+  inventory/1)
+    ask_node inventory
+    require_connections
+    for_each_database list_database
+    ;;
   check/[13])
     require_connections
     for_each_database check_database
@@ -525,6 +544,6 @@ case ${1:-}/$# in
   load/2) for_each_database load_copy ;;
   schema/1) for_each_database list_schema ;;
   rows/1) for_each_database list_rows ;;
-  *) fail "usage: database facts | health | check [DIR SHARED] | messages SHARED | dump DIR SHARED | restorable DIR [SHARED] | restore DIR [SHARED] | apply DIR KEY" \
+  *) fail "usage: database facts | inventory | health | check [DIR SHARED] | messages SHARED | dump DIR SHARED | restorable DIR [SHARED] | restore DIR [SHARED] | apply DIR KEY" \
     "| can-rehearse | describe | load DIR | migrate DIR KEY | schema | rows" ;;
 esac

@@ -133,7 +133,7 @@ start_member() {
 
 case $1 in
   version | cluster) status "$1" ;;
-  health) first_program=$ROTA_STATUS_ERL && evaluate "$ROTA_DATABASE_ERL" Command=health "C2s=$ROTA_C2S" Id= Apply=no Backup=no ;;
+  health) first_program=$ROTA_STATUS_ERL && evaluate "$ROTA_DATABASE_ERL" Command=health Tables= "C2s=$ROTA_C2S" Id= Apply=no Backup=no ;;
   sizes) tables sizes ;;
   census) preamble=$ROTA_WRITTEN_ERL && evaluate "$2" "Ignored=$ROTA_IGNORED_TABLES" ;;
   check) status listening && status stream && tables check ;;
@@ -145,6 +145,7 @@ case $1 in
     unit_problem | sed 's/^/warning=/'
     if in_compose; then echo container=yes; else echo container=no; fi
     sh "$ROTA_DATABASE" facts
+    sh "$ROTA_DATABASE" inventory
     ;;
   secure)
     # A restore or a rejoin replaces all tables of this node, so stopped members are no obstacle.

@@ -13,7 +13,7 @@
 # With neither table_prefix nor own_tables, the whole database is the product's.
 # To connect in another way, it redefines the next five functions. With ROTA_DATABASE_SERVICE, the clients of that Compose service are used.
 
-postgresql_run() { PGPASSFILE=$secret PGAPPNAME=rota database_program "$@" --dbname="$database"; }
+postgresql_run() { PGPASSFILE=$secret PGAPPNAME=rota PGCONNECT_TIMEOUT=10 database_program "$@" --dbname="$database"; }
 
 mysql_run() {
   program=$1
@@ -220,10 +220,9 @@ EOF
 # Prints the database's lines of the inventory. Tables are grouped by their first word, so that an operator has few names to accept.
 database_inventory() (
   name=$(printf '%s\n' "$database" | sed -E "s/.*dbname *= *'?([^' ]*).*/\\1/; s/\\?.*//; s,.*/,,; s/.*=.*/$type/; s/[|]/_/g")
-  export PGCONNECT_TIMEOUT=5
   list_objects 2>/dev/null || { echo "data=uncovered|database $name|its tables cannot be listed" && exit; }
-  [ "$type" != sqlite ] || whole=${ROTA_COMPOSE_SERVICE:-}
-  printf '%s\n' "$objects" | tr '|' _ | NAME=$name awk -F '\t' -v whole="${whole:-}" '
+  if [ "$type" = sqlite ]; then whole=${ROTA_COMPOSE_SERVICE:-}; else whole=''; fi
+  printf '%s\n' "$objects" | tr '|' _ | NAME=$name awk -F '\t' -v whole="$whole" '
     function report(state, detail) {
       group = $4; sub(/_.*/, "_*", group); group = "tables " ENVIRON["NAME"] "." group
       if (!((state, group) in seen) && ++groups[state] > 6) group = "more " state " tables in " ENVIRON["NAME"]
@@ -401,8 +400,12 @@ mysql_filter='
 # Not atomic, but it can be repeated. Only a privileged account may create a view or trigger for another, such as root.
 mysql_restore() {
   # Only a dump with --databases stands for the routines too. A restore by an earlier release may have dropped its database.
-  creation=$(head -n 50 "$1" | grep -a '^CREATE DATABASE ') && kinds=. || kinds='TABLE|VIEW|SEQUENCE'
-  { [ -z "$creation" ] || printf '%s\n' "$creation" | mysql_server_sql; } && list_objects || fail "cannot list the tables of $(database_label)"
+  kinds='TABLE|VIEW|SEQUENCE'
+  if creation=$(head -n 50 "$1" | grep -a '^CREATE DATABASE '); then
+    kinds=.
+    printf '%s\n' "$creation" | mysql_server_sql >/dev/null || fail "cannot create $(database_label)"
+  fi
+  list_objects || fail "cannot list the tables of $(database_label)"
   drops=$(listed own | awk -F '\t' -v kinds="$kinds" '$2 ~ kinds { gsub(/`/, "``"); print "DROP " $2 " IF EXISTS `" $4 "`;" }')
   mysql_load "$@" cat && return
   case $problem in

@@ -92,14 +92,18 @@ inspect_server() {
   store=$root/config/$store
 }
 
-# setting SECTION NAME: the environment overrides the configuration. Empty if neither has it.
+read_configuration() {
+  case $store in
+    *://*) echo 'SELECT Value FROM Configurations WHERE Active;' | server_sql "${store%%://*}" "$store" ;;
+    *) as_server cat -- "$store" ;;
+  esac || fail "cannot read the server's configuration"
+}
+
+# setting SECTION NAME: the environment overrides the configuration. Empty if neither has it. A caller may have read it into $configuration.
 setting() {
   value=$(field "$(echo "MM_$1_$2" | tr '[:lower:]' '[:upper:]')" "$environment")
   if [ -n "$value" ]; then printf '%s\n' "$value" && return; fi
-  case $store in
-    *://*) json=$(echo 'SELECT Value FROM Configurations WHERE Active;' | server_sql "${store%%://*}" "$store") ;;
-    *) json=$(as_server cat -- "$store") ;;
-  esac || fail "cannot read the server's configuration"
+  json=${configuration:-$(read_configuration)} || exit 1
   printf '%s\n' "$json" | LC_ALL=C awk -v wanted="$1.$2" -f "$ROTA_SETTING_AWK"
 }
 

@@ -2,7 +2,6 @@
 # shellcheck disable=SC2119 # the options of database_check are optional
 # The database that all nodes share:
 #   sh database check postgres|mysql NAME PASSWORD-FILE RELEASE
-#   sh database inventory postgres|mysql NAME PASSWORD-FILE
 #   sh database dump|restore postgres|mysql NAME PASSWORD-FILE DIRECTORY [HOP CLAIM-SQL]
 command=$1 database=$3 secret=$4 label='the database'
 if [ "$2" = mysql ]; then type=mysql; else type=postgresql; fi
@@ -20,7 +19,6 @@ case $command-$type in
       *) fail "Mattermost $5 does not run with MySQL: move the database to PostgreSQL first" ;;
     esac
     ;;
-  inventory-*) database_inventory ;;
   check-postgresql) database_check ;;
   dump-mysql) database_dump "$5/database.sql" --databases ;;
   # Only an extension's owner may restore the comments on it.

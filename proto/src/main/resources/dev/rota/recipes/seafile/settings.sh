@@ -1,10 +1,10 @@
 # shellcheck shell=sh disable=SC2154,SC2034 # shares variables with the caller
 # Reads Seafile's settings. The caller defines fail, and sets conf, databases and from (the installed version).
 
-# ini_value FILE KEY: a value of the section [database], or nothing. KEY is in lower case.
+# ini_value FILE KEY [SECTION]: a value of that section, by default [database], or nothing. KEY and SECTION are in lower case.
 ini_value() {
-  [ ! -e "$conf/$1" ] || awk -v key="$2" '
-    /^\[/ { inside = tolower($0) ~ /^\[database\]/ }
+  [ ! -e "$conf/$1" ] || awk -v key="$2" -v section="[${3:-database}]" '
+    /^\[/ { inside = index(tolower($0), section) == 1 }
     inside && tolower($0) ~ "^[ \t]*" key "[ \t]*[=:]" { sub(/^[^=:]*[=:][ \t]*/, ""); sub(/[ \t\r]+$/, ""); print; exit }' "$conf/$1"
 }
 
