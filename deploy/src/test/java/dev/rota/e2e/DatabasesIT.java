@@ -58,7 +58,9 @@ class DatabasesIT {
         }
 
         static String all() {
-            return Stream.of(values()).map(tables -> tables.content("serial primary key")).collect(Collectors.joining());
+            return Stream.of(values())
+                    .map(tables -> tables.content("serial primary key"))
+                    .collect(Collectors.joining());
         }
     }
 
@@ -181,12 +183,20 @@ class DatabasesIT {
                         .isEqualTo(before);
             }
             String socket = server.sql("mysql", "select @@socket").strip();
-            ejabberd("mysql", upgrade.apply(Tables.EJABBERD), "cloud", "unix:" + socket, "0", MariaDb.USER, MariaDb.PASSWORD);
+            ejabberd(
+                    "mysql",
+                    upgrade.apply(Tables.EJABBERD),
+                    "cloud",
+                    "unix:" + socket,
+                    "0",
+                    MariaDb.USER,
+                    MariaDb.PASSWORD);
             assertThat(server.dump(both)).as("ejabberd").isEqualTo(before);
             aViewOfAnotherAccountIsRestored(server);
 
             server.sql("mysql", "create database shared");
-            SharedDatabaseIT.restore(commands, "mysql", "shared", server.options().toString());
+            SharedDatabaseIT.restore(
+                    commands, "mysql", "shared", server.options().toString());
         } finally {
             server.stop();
         }
@@ -228,7 +238,9 @@ class DatabasesIT {
         Path file = Files.createDirectories(directory.resolve("nextcloud/data")).resolve("owncloud.db");
         sqlite(file, Tables.NEXTCLOUD.content("integer primary key"));
         String before = sqlite(file, ".dump");
-        backUpAndRestore(Map.of("database", "sqlite", "database_name", file.toString()), () -> sqlite(file, Tables.NEXTCLOUD.upgrade()));
+        backUpAndRestore(
+                Map.of("database", "sqlite", "database_name", file.toString()),
+                () -> sqlite(file, Tables.NEXTCLOUD.upgrade()));
         assertThat(sqlite(file, ".dump")).isEqualTo(before).contains("Käse");
     }
 

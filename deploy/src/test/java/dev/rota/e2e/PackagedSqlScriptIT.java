@@ -80,7 +80,9 @@ class PackagedSqlScriptIT {
                             "auto_schema=yes",
                             "apply_sql=yes",
                             "old_hats=no");
-            assertThat(node.sh("database inventory").lines()).hasSize(3).allMatch(line -> line.startsWith("data=restored|"));
+            assertThat(node.sh("database inventory").lines())
+                    .hasSize(3)
+                    .allMatch(line -> line.startsWith("data=restored|"));
             assertThat(node.sh("database health; database check; stat -c %a /srv/state/sql* | sort -u"))
                     .isEqualTo("600");
         }

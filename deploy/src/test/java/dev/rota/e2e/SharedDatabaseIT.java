@@ -14,15 +14,22 @@ class SharedDatabaseIT {
         RecipeCommands commands = new RecipeCommands(directory);
         commands.program("sqlite3", commands.tools().command("sqlite3"));
 
-        restore(commands, "sqlite", Files.createFile(directory.resolve("shared")).toString(), "");
+        restore(
+                commands,
+                "sqlite",
+                Files.createFile(directory.resolve("shared")).toString(),
+                "");
     }
 
     /** The script names the first expectation that is not met. */
     static void restore(RecipeCommands commands, String type, String database, String secret)
             throws IOException, InterruptedException {
         Path repository = commands.site().repository();
-        String script = repository.resolve("deploy/src/test/resources/databases/shared.sh").toString();
-        String recipes = repository.resolve("proto/src/main/resources/dev/rota/recipes").toString();
+        String script = repository
+                .resolve("deploy/src/test/resources/databases/shared.sh")
+                .toString();
+        String recipes =
+                repository.resolve("proto/src/main/resources/dev/rota/recipes").toString();
         commands.run(List.of("sh", script, recipes, type, database, secret)).orThrow("restoring a shared database");
     }
 }

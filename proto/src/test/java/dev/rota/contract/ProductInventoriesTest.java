@@ -27,7 +27,10 @@ class ProductInventoriesTest {
     }
 
     private RecipeRun seafile(String configuration) throws IOException {
-        RecipeRun files = new RecipeRun("seafile", directory).with("node.name", "n1").with("top", directory + "/top").with("databases", "one");
+        RecipeRun files = new RecipeRun("seafile", directory)
+                .with("node.name", "n1")
+                .with("top", directory + "/top")
+                .with("databases", "one");
         files.program("mysql", "cat >/dev/null; printf 'TABLE\\t\\tRepo\\tRepo\\tRepo\\t\\t\\n'");
         files.text("top/conf/seafile.conf", configuration);
         Files.createDirectories(directory.resolve("top/seafile-data"));
@@ -36,9 +39,13 @@ class ProductInventoriesTest {
 
     @Test
     void anOrdinaryMattermostIsRestored() throws IOException, InterruptedException {
-        assertThat(mattermost("{\"FileSettings\": {\"DriverName\": \"local\", \"Directory\": \"./data/\"}}").inventory())
+        assertThat(mattermost("{\"FileSettings\": {\"DriverName\": \"local\", \"Directory\": \"./data/\"}}")
+                        .inventory())
                 .containsExactly(
-                        "restored|database mattermost", "restored|configuration", "restored|chat/data", "restored|chat/plugins");
+                        "restored|database mattermost",
+                        "restored|configuration",
+                        "restored|chat/data",
+                        "restored|chat/plugins");
     }
 
     @ParameterizedTest
@@ -49,7 +56,8 @@ class ProductInventoriesTest {
             {"PluginSettings": {"Directory": "../plugins"}}                        ; left|plugins
             {"ElasticsearchSettings": {"EnableIndexing": true}}                    ; uncovered|Elasticsearch index
             """)
-    void mattermostsSettingsNameOtherPlaces(String configuration, String place) throws IOException, InterruptedException {
+    void mattermostsSettingsNameOtherPlaces(String configuration, String place)
+            throws IOException, InterruptedException {
         assertThat(mattermost(configuration).inventory())
                 .filteredOn(line -> !line.startsWith("restored|"))
                 .containsExactly(place);
@@ -73,7 +81,10 @@ class ProductInventoriesTest {
 
         assertThat(files.inventory())
                 .containsExactly(
-                        "restored|database one", "restored|top/conf", "restored|top/seahub-data", "restored|top/seafile-data");
+                        "restored|database one",
+                        "restored|top/conf",
+                        "restored|top/seahub-data",
+                        "restored|top/seafile-data");
     }
 
     @Test
@@ -94,7 +105,8 @@ class ProductInventoriesTest {
             seafevents.conf ; [DATABASE]~name = events                                        ; database events
             seafevents.conf ; [INDEX FILES]~enabled = true                                    ; search index
             """)
-    void seafilesSettingsNameOtherPlaces(String file, String lines, String place) throws IOException, InterruptedException {
+    void seafilesSettingsNameOtherPlaces(String file, String lines, String place)
+            throws IOException, InterruptedException {
         RecipeRun files = seafile("");
         Files.createSymbolicLink(directory.resolve("top/seafile-server-latest"), Path.of("seafile-pro-server-12.0.1"));
         files.text("top/conf/" + file, lines.replace('~', '\n') + "\n");
@@ -104,13 +116,18 @@ class ProductInventoriesTest {
                     "backend": "swift", "password": "secret"}}]
                 """);
 
-        assertThat(files.inventory()).filteredOn(line -> !line.startsWith("restored|")).containsExactly("uncovered|" + place);
+        assertThat(files.inventory())
+                .filteredOn(line -> !line.startsWith("restored|"))
+                .containsExactly("uncovered|" + place);
     }
 
     @ParameterizedTest
     @CsvSource({"'', uncovered", "/usr/bin/save, restored"})
-    void appcirclesVolumesNeedTheOperatorsProgram(String program, String state) throws IOException, InterruptedException {
-        RecipeRun server = new RecipeRun("appcircle", directory).with("root", directory.toString()).with("snapshot", program);
+    void appcirclesVolumesNeedTheOperatorsProgram(String program, String state)
+            throws IOException, InterruptedException {
+        RecipeRun server = new RecipeRun("appcircle", directory)
+                .with("root", directory.toString())
+                .with("snapshot", program);
 
         assertThat(server.inventory()).containsExactly("restored|projects", state + "|volumes");
     }

@@ -129,7 +129,8 @@ final class RecipeRun {
                 .output()
                 .lines()
                 .filter(line -> line.startsWith("data="))
-                .map(line -> line.substring("data=".length(), line.lastIndexOf('|')).replace(directory + "/", ""))
+                .map(line ->
+                        line.substring("data=".length(), line.lastIndexOf('|')).replace(directory + "/", ""))
                 .toList();
     }
 
