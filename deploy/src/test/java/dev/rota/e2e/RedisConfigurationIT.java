@@ -44,11 +44,11 @@ class RedisConfigurationIT {
 
     @Test
     @Order(0)
-    void anUnsavedSettingIsAWarningAndNoEdit() throws IOException, InterruptedException {
+    void anUnsavedSettingPreventsARestartAndIsNoEdit() throws IOException, InterruptedException {
         assertSettled();
         hosts.sh("n2", "cli config set notify-keyspace-events Ex");
 
-        assertThat(hosts.rota(Scene.DONE, "restart redis")).contains("notify-keyspace-events");
+        assertThat(hosts.rota(Scene.REFUSED, "restart redis" + APPLY)).contains("unsaved notify-keyspace-events");
         assertThat(hosts.rota(Scene.REFUSED, RECONFIGURE)).contains("NOTHING_CHANGED");
 
         hosts.sh("n2", "cli config rewrite");

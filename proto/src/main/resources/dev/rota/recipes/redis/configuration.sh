@@ -181,9 +181,12 @@ status() {
   fi
 }
 
-warnings() {
+# Rota saves nothing itself: a running value may be meant to be temporary, and CONFIG REWRITE erases pending edits.
+survey() {
+  [ "$kind" = server ] || sentinel ping >/dev/null || return 0
   compare
-  [ -z "$unsaved" ] || echo "warning=A restart loses the running value of $(echo "$unsaved" | paste -sd , - | sed 's/,/, /g'), which is not saved in the files"
+  [ -z "$unsaved" ] || printf '%s\n' "$unsaved" | tr '|' _ |
+    sed 's/.*/data=transient|unsaved &|it is only in memory; save it with CONFIG REWRITE, or ACL SAVE for an ACL file/'
   for copy in "$record".dropped-*; do
     [ ! -e "$copy" ] || echo "warning=A failover rewrote $file before an edit was in effect. Repeat the edit from the copy $copy, and delete the copy"
   done
@@ -222,7 +225,7 @@ for kind in server sentinel; do
     list) list ;;
     validate) validate ;;
     status) status ;;
-    warnings) warnings ;;
+    survey) survey ;;
     stopping | started) compare ;;
     *) fail "unknown command $action" ;;
   esac
