@@ -69,7 +69,7 @@ class RedisCensusIT {
     /** From here on, n1's agent has the account that the manual recommends. */
     @Test
     @Order(2)
-    void aFailedHandoverEndsItsPause() throws IOException, InterruptedException {
+    void anOldPrimaryThatCannotFollowIsStopped() throws IOException, InterruptedException {
         String rights = hosts.sh("n1", "sed -n 's/^user rota on >PASSWORD //p' /opt/rota/deploy/doc/products/redis.md")
                 .replace("|", "\\|");
         everywhere("cli acl setuser rota on '>rota-pass' " + rights
@@ -84,8 +84,9 @@ class RedisCensusIT {
                                 "! rota-agent try redis --config /etc/rota/agent.yaml --phase drain --set hop.mode=soft --yes 2>&1"))
                 .contains("NOPERM");
 
-        assertThat(hosts.sh("n1", "timeout 10 redis-cli del nothing")).matches("0|READONLY.*");
-        hosts.sh("n1", "cli acl setuser rota +replicaof");
+        assertThat(hosts.sh("n1", "systemctl show --value -p ActiveState redis-server"))
+                .isEqualTo("inactive");
+        hosts.sh("n1", "systemctl start redis-server");
         hosts.await("n1", "cli info replication | grep master_link_status:up");
         hosts.awaitServing();
     }

@@ -140,9 +140,53 @@ keep_sentinel_edits() {
   )"
 }
 
+# The clients are disconnected first, so that they ask Sentinel again.
+end_pause() {
+  cli client kill type normal >/dev/null
+  cli client unpause >/dev/null
+}
+
+# save_primary HOST PORT. CONFIG REWRITE would erase the edits that the restart is to activate.
+save_primary() {
+  server_text=$(exec_as_user grep -aviE '^\s*(replicaof|slaveof)\s' "$server_file") &&
+    replace "$server_file" "$(printf '%s\n' "$server_text" "replicaof $1 $2")"
+}
+
+# ask_others WORD...: one line for each of the other Sentinels.
+ask_others() { known known-sentinel | while read -r address; do sentinel_at "$address" sentinel "$@" 2>/dev/null | paste -sd ' ' -; done; }
+
+# Prints HOST PORT if a Sentinel has made another server the primary. This host's Sentinel saves that before it tells anyone.
+promoted() {
+  read_files
+  { known monitor && ask_others get-master-addr-by-name "$group"; } | while read -r host port; do
+    [ -z "$port" ] || [ "$(ip_of "$host")" = "$ROTA_MEMBER" ] || echo "$host $port"
+  done | head -n 1
+}
+
+# The server takes writes again only if no Sentinel has replaced it, or is about to.
+end_failed_handover() {
+  set +e
+  patience=2
+  cli client pause 60000 write >/dev/null
+  # A stalled Sentinel would continue its failover at any later time. A restarted one has forgotten it.
+  if ! progress=$(sentinel sentinel master "$group" 2>/dev/null) || { echo "$progress" | grep -q failover_in_progress && [ -z "$(promoted)" ]; }; then
+    systemctl kill --signal KILL -- "$product-sentinel"
+  fi
+  while ask_others master "$group" | grep -q failover_in_progress && [ -z "$(promoted)" ]; do
+    cli client pause 60000 write >/dev/null
+    sleep 0.1
+  done
+  next=$(promoted)
+  if [ -n "$next" ]; then
+    save_primary "${next% *}" "${next#* }"
+    cli replicaof "${next% *}" "${next#* }" || systemctl stop -- "$product-server"
+  fi
+  end_pause 2>/dev/null
+  keep_sentinel_edits
+}
+
 # Sentinel leaves the old primary writable for several seconds after a failover, and those writes would be lost. So writes are paused
-# from before the last comparison of offsets until the server is a replica. A failure ends the pause, and it expires if this
-# script is killed. Once a failover may have begun, the clients are disconnected first, so that they ask Sentinel again.
+# from before the last comparison of offsets until the server is a replica. The pause expires if this script is killed.
 hand_over() {
   follows_primary "$1"
   if handed_over; then return; fi
@@ -159,7 +203,7 @@ hand_over() {
     successors_fit "$1"
     begins=yes
   fi
-  trap 'cli client kill type normal >/dev/null || true; cli client unpause >/dev/null || true; keep_sentinel_edits' EXIT
+  trap end_failed_handover EXIT
   [ -z "$begins" ] || sentinel sentinel failover "$group" || true # its outcome is read below
   while failing_over && [ "$(named_by "$own_sentinel")" = "$ROTA_MEMBER" ]; do
     cli client pause 60000 write >/dev/null
@@ -170,12 +214,9 @@ hand_over() {
   set -- $next
   [ "$(ip_of "$1")" != "$ROTA_MEMBER" ] || fail "Sentinel has promoted no replica; see its log"
   cli replicaof "$1" "$2"
-  cli client kill type normal >/dev/null
-  cli client unpause >/dev/null
+  end_pause
   trap keep_sentinel_edits EXIT
-  # CONFIG REWRITE would erase the edits that the restart is to activate.
-  server_text=$(exec_as_user grep -aviE '^\s*(replicaof|slaveof)\s' "$server_file")
-  replace "$server_file" "$(printf '%s\n' "$server_text" "replicaof $1 $2")"
+  save_primary "$1" "$2"
   echo "$1 is the primary"
   # This host's Sentinel must run until it has told the other replicas and Sentinels.
   while failing_over; do sleep 0.2; done

@@ -44,7 +44,7 @@ case $product:$password$server_password in
 esac
 down_after=$(setting "$sentinel_conf" 'sentinel down-after-milliseconds [^ ]+')
 [ "${down_after:-30000}" -ge 5000 ] ||
-  echo "warning=down-after-milliseconds is $down_after: Sentinels may start a second failover while the handover pauses writes. Set it to 5000 or more"
+  unsupported "down-after-milliseconds is $down_after, so Sentinels could start a second failover while the handover pauses writes. Set it to 5000 or more with SENTINEL SET"
 cli info server >/dev/null 2>&1 || exit 0
 systemctl --quiet is-active "$product-server" || unsupported "The server does not run in the unit $product-server"
 needed_commands
