@@ -131,6 +131,16 @@ class PatroniConfigurationIT {
                 .contains("=absent");
     }
 
+    @Test
+    @Order(5)
+    void anEditThatPatroniIgnoresIsRefused() throws IOException, InterruptedException {
+        cluster.sh("n2", "parameter 'max_connections: 300'");
+
+        assertThat(cluster.rota(Scene.REFUSED, PLAN)).contains("CONFIGURATION_INVALID", "ignores max_connections");
+
+        cluster.rota(Scene.DONE, APPLY + " --last-good");
+    }
+
     private List<String> everywhere(String query) throws IOException, InterruptedException {
         List<String> answers = new ArrayList<>();
         for (String node : NODES) {

@@ -27,6 +27,8 @@ Patroni, Problem, CONFIG, DATA = (member[name] for name in ('Patroni', 'Problem'
 CHANGED = os.environ.get('ROTA_CHANGED', '').splitlines()
 SHARED = Path(DATA, 'patroni.dynamic.json')
 ALTERED = Path(DATA, 'postgresql.auto.conf')
+# The ignored parameters that Patroni's file had before its pending edit.
+IGNORED = Path(os.environ['ROTA_STATE'], 'ignored-parameters')
 SSL_REQUEST = struct.pack('!II', 8, 80877103)
 
 # A replica needs at least its leader's values. They have these names in pg_controldata.
@@ -153,6 +155,18 @@ class Files:
         wanted['wal_level'] = wanted['wal_level'].replace('hot_standby', 'replica')
         return {**wanted, **{name: str(self.directory / wanted.get(name, path)) for name, path in self.defaults.items()}}
 
+    def ignored(self) -> list[str]:
+        """NAME=VALUE for each parameter of the member's file in place of which Patroni uses another value."""
+        from patroni.postgresql.config import ConfigHandler
+        from patroni.utils import parse_bool, parse_int
+
+        def normal(value: str) -> Any:
+            return next(form for form in (parse_bool(value), parse_int(value, 'MB'), value.lower().replace('hot_standby', 'replica')) if form is not None)
+
+        wanted = self.wanted()
+        return [f'{name}={value}' for name, value in self.own.items()
+                if name in ConfigHandler.CMDLINE_OPTIONS and normal(value) != normal(wanted.get(name, ''))]
+
 
 def files() -> None:
     disk = Files()
@@ -169,11 +183,13 @@ def files() -> None:
 def validate() -> None:
     """'patroni --validate-config' is of no use: it rejects Debian's template, and the ports of the running member."""
     from patroni.postgresql.validator import parameters as of_any_release
+    earlier = IGNORED.read_text().splitlines() if os.access(IGNORED, os.R_OK) else []
     disk = Files()
-    if disk.patroni:
-        disk.wanted()
+    ignored = [entry.partition('=')[0] for entry in (disk.ignored() if disk.patroni else []) if entry not in earlier]
     if not SHARED.exists():
         return
+    if ignored and CONFIG in CHANGED:
+        raise Problem(f"Patroni ignores {', '.join(ignored)} in postgresql.parameters of {CONFIG}. Remove that, and use 'patronictl edit-config'")
     said = disk.objection({'include': str(disk.base)})
     faults = re.findall(r'(?:parameter|file|directory) "[^"]+"(?: line \d+)?', said) or ([str(disk.base)] if said else [])
     for name, value in disk.own.items():
@@ -244,8 +260,15 @@ def patroni_has_reloaded() -> bool:
 
 def status() -> None:
     reloaded = CONFIG in CHANGED and patroni_has_reloaded()
-    disk = Files()
-    patroni = disk.patroni = disk.patroni or Patroni()
+    with IGNORED.open('a+') as record:
+        disk = Files()
+        patroni = disk.patroni = disk.patroni or Patroni()
+        if CONFIG not in CHANGED:
+            entries = '\n'.join(disk.ignored())
+            record.seek(0)
+            if record.read() != entries:
+                record.truncate(0)
+                record.write(entries)
     loaded, settings = loaded_at(patroni), pending_settings(disk)
     stale = bad_rules(patroni)
     if disk.tls() and not serves(disk.tls()[0]):
