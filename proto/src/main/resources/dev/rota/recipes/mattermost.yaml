@@ -102,7 +102,7 @@ parameters:
   proxy: {default: "", about: "Program that is called with drain, drained, undrain or serves and the node's name. drained exits with 0 when the node is out of the proxy and idle, serves when it receives requests."}
   announce: {secret: true, default: "", about: "Incoming webhook that is notified before the service stops; empty for none."}
   cluster: {default: "no", about: "yes when high availability is switched on, with two nodes or more."}
-  token: {secret: true, default: "", about: "Access token of a system administrator, to query the cluster's state."}
+  token: {secret: true, default: "", about: "Access token of a system administrator, to query the cluster's state and the running configuration."}
   test_token: {secret: true, default: "", about: "Access token of an account whose teams the smoke test lists."}
   test_user: {default: "", about: "Name or mail address with which the smoke test logs in; use one account for each node."}
   test_password: {secret: true, default: "", about: That account's password.}
@@ -175,7 +175,7 @@ configuration:
   rewrites: true
   list: {run: [sh, -c, '. "$ROTA_COMMON"; echo "process=$(server_pid)"']}
   validate: {run: [sh, "${script.configuration}", validate, "${config}"]}
-  status: {run: [sh, "${script.configuration}", status, "${config}"]}
+  status: {run: [sh, "${script.configuration}", status, "${config}", "${url}"], env: {TOKEN: "${token}"}}
 doctor:
   - the parameters are valid
   - the running release and the free space are as expected

@@ -86,15 +86,50 @@ class MattermostScriptsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, true", "1, false"})
-    void onlyAFileAsTheServerSavesItIsActive(int newlines, boolean active) throws IOException, InterruptedException {
-        Path file = chat.text("chat/config/config.json", "{}" + "\n".repeat(newlines));
+    @CsvSource(delimiter = '|', textBlock = """
+            {~    "A": "b"~}   | true
+            {~    "A": "b"~}~  | false
+            {"A": "b"}         | false
+            {~  "A": "b"~}     | false
+            {~    "A": "b&c"~} | false
+            """)
+    void onlyAFileAsTheServerSavesItIsActive(String lines, boolean active) throws IOException, InterruptedException {
+        assertThat(isActive(lines.replace('~', '\n'))).isEqualTo(active);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"A":{"On":true,"Size":5,"List":["x"],"Key":"k"},"B":{"On":false}}        | ''           | true
+            {"A":{"On":true,"Size":5,"List":["x"],"Key":"********"},"B":{"On":null}}  | ''           | true
+            {"A":{"On":true,"Size":6,"List":["x"],"Key":"k"},"B":{"On":false}}        | MM_A_SIZE=6  | true
+            {"A":{"On":true,"Size":6,"List":["x"],"Key":"k"},"B":{"On":false}}        | MM_B_SIZE=6  | false
+            {"A":{"On":false,"Size":5,"List":["x"],"Key":"k"},"B":{"On":true}}        | ''           | false
+            {"A":{"On":true,"Size":5,"List":[],"Key":"k"},"B":{"On":false}}           | ''           | false
+            <html>a proxy's page</html>                                               | ''           | false
+            """)
+    void withATokenTheRunningConfigurationMustAgree(String running, String environment, boolean active)
+            throws IOException, InterruptedException {
+        configure("{}", environment);
+        chat.program("setpriv", "shift 6; exec \"$@\"");
+        chat.program("curl", "grep -q 'Bearer t0ken' && cat '" + chat.text("running", running) + "'");
+        chat.variable("TOKEN", "t0ken");
+
+        assertThat(isActive("""
+                {
+                    "A": {"On": true, "Size": 5, "List": ["x"], "Key": "k"},
+                    "B": {"On": false}
+                }""")).isEqualTo(active);
+    }
+
+    /** Whether the status accepts that text, written in place. */
+    private boolean isActive(String json) throws IOException, InterruptedException {
+        Path file = chat.text("chat/config/config.json", json);
         Files.setLastModifiedTime(
                 file, FileTime.fromMillis(Files.getLastModifiedTime(file).toMillis() + 60_000));
-        assertThat(chat.script("configuration", "status", file.toString())
-                        .output()
-                        .strip())
-                .isEqualTo(active ? "active=" + file : "");
+        String status = chat.script("configuration", "status", file.toString(), "http://127.0.0.1")
+                .output();
+        assertThat(status).isIn("", "active=" + file + "\n");
+        return !status.isEmpty();
     }
 
     @Test
