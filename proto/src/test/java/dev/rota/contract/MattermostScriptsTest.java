@@ -187,6 +187,23 @@ class MattermostScriptsTest {
     }
 
     @Test
+    void programFilesWithLocalChangesAreKeptAndNamed() throws IOException, InterruptedException {
+        for (String file : RELEASE) {
+            chat.text("releases/11.3.2/mattermost/" + file, "old");
+        }
+        chat.text("chat/i18n/en.json", "reworded");
+        Path kept = top.resolve("chat.rota/edited/11.3.2");
+
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(install("11.3.2", "11.4.2").output())
+                    .startsWith("fact: notice.")
+                    .contains(kept.toString());
+            assertThat(installed()).isEqualTo(expected("new"));
+            assertThat(RecipeRun.tree(kept)).isEqualTo(Map.of("i18n/en.json", "reworded", "client/old.js", "old"));
+        }
+    }
+
+    @Test
     void whatWasKeptOnlyInPartRollsBackWhole() throws IOException, InterruptedException {
         Path real = Path.of("/bin/mv");
         chat.program("mv", "case $2 in *i18n) exit 1 ;; esac; exec " + real + " \"$@\"");

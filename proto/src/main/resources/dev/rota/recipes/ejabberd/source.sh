@@ -40,8 +40,20 @@ check() {
   fail "release $1 was built with other ./configure options than $ROTA_CTL: it has $other"
 }
 
+# keep_edited PATH: copies it unless a release has the same. An adopted ejabberdctl is no original, because operators edit that script.
+keep_edited() {
+  for original in "$releases"/*; do
+    [ "$1" != "$ROTA_CTL" ] || [ -e "$original/.rota-artifact" ] || continue
+    if diff -rq "$1" "$original$1" >/dev/null 2>&1; then return; fi
+  done
+  mkdir -p "$edited"
+  cp -a --backup=numbered "$1" "$edited/"
+  sync -f "$edited"
+}
+
 # replace NEW TARGET: a file or a directory.
 replace() {
+  [ ! -e "$2" ] || keep_edited "$2"
   rm -rf "$libraries/.rota-old"
   [ ! -d "$2" ] || mv "$2" "$libraries/.rota-old"
   [ -z "$1" ] || mv -fT "$1" "$2"
@@ -51,7 +63,7 @@ replace() {
 same_access() { chown --reference="$1" "$2" && chmod --reference="$1" "$2"; }
 
 install_release() {
-  wanted=$(applications "$release") new=$libraries/.rota-new
+  wanted=$(applications "$release") new=$libraries/.rota-new edited=$ROTA_WORK/edited/before-${release##*/}
   for application in $wanted; do
     rm -rf "$new"
     cp -RH "$release$libraries/$application" "$new"
@@ -71,6 +83,7 @@ install_release() {
   same_access "$ROTA_CTL" "$ROTA_CTL.rota-new"
   replace "$ROTA_CTL.rota-new" "$ROTA_CTL"
   sync -f "$libraries" "$ROTA_CTL"
+  [ ! -d "$edited" ] || echo "fact: notice.edited.${release##*/}=program files that may have local changes were replaced, and are kept in $edited"
 }
 
 [ -n "$libraries" ] || fail "$ROTA_CTL was not installed by make install"
