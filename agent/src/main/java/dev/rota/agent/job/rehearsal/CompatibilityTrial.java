@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * Finds out whether the releases of a hop work together, whether the old one works on what the new one left, and whether anything goes
- * missing or logs new errors. A control run of the old release comes first: what fails without the upgrade says nothing about it. No failure
- * here fails the rehearsal.
+ * missing or logs new errors. A control run of the old release comes first: what fails without the upgrade says nothing about it. Only
+ * {@linkplain #loss lost data} fails the rehearsal.
  */
 final class CompatibilityTrial {
     /** The fact with which a stage says that it cannot run its test. */
@@ -38,6 +38,7 @@ final class CompatibilityTrial {
     private final boolean sharedData;
     private final ControlComparison comparison = new ControlComparison();
     private final List<String> findings = new ArrayList<>();
+    private List<String> lostData = List.of();
     private Optional<String> notCompared = Optional.empty();
     private Optional<String> noControl = Optional.empty();
     private Optional<String> noRows = Optional.empty();
@@ -79,11 +80,7 @@ final class CompatibilityTrial {
     /** Adds the answers to the report. The new release must be running, and the copy is unusable afterwards. */
     void answer(RehearsedHop.Builder report) throws InterruptedException {
         if (noControl.isEmpty()) {
-            listing(Stage.CENSUS)
-                    .map(comparison::missing)
-                    .filter(items -> !items.isEmpty())
-                    .ifPresent(items ->
-                            findings.add("the new release lacks " + ControlComparison.some(items, NAMED_ITEMS, ", ")));
+            listing(Stage.CENSUS).ifPresent(this::compareCensus);
             newErrors().ifPresent(errors -> findings.add("the new release logs: " + errors));
         }
         tryOldRelease(report);
@@ -95,6 +92,22 @@ final class CompatibilityTrial {
                                 .map(CompatibilityTrial::unanswered)
                                 .orElseGet(this::compared)
                         : no(String.join("; ", findings)));
+    }
+
+    private void compareCensus(String listing) {
+        lostData = comparison.lostData(listing);
+        named("the new release lacks ", comparison.missing(listing)).ifPresent(findings::add);
+    }
+
+    /** The data that the upgrade has lost on the copy, once the trial has {@linkplain #answer answered}. */
+    Optional<String> loss() {
+        return named("the upgrade loses data: ", lostData);
+    }
+
+    private static Optional<String> named(String lead, List<String> items) {
+        return items.isEmpty()
+                ? Optional.empty()
+                : Optional.of(lead + ControlComparison.some(items, NAMED_ITEMS, ", "));
     }
 
     /** A yes that rests on less than both comparisons says so. */

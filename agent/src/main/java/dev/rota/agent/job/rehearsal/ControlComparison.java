@@ -30,11 +30,22 @@ final class ControlComparison {
 
     /** The control's items that the new release has lost. */
     List<String> missing(String listing) {
-        Census now = Census.parse(listing);
+        return losses(expected(), Census.parse(listing));
+    }
+
+    /** The {@linkplain #missing missing} items that are data. A census counts what users create, and names the rest. */
+    List<String> lostData(String listing) {
+        return losses(expected().filter(item -> item.count().isPresent()), Census.parse(listing));
+    }
+
+    private Stream<CensusItem> expected() {
         return Stream.ofNullable(control)
                 .flatMap(Census::stream)
-                .filter(item -> item.count().orElse(1) > 0 && !item.is(CensusItem.Mark.VOLATILE))
-                .flatMap(item -> now
+                .filter(item -> item.count().orElse(1) > 0 && !item.is(CensusItem.Mark.VOLATILE));
+    }
+
+    private static List<String> losses(Stream<CensusItem> items, Census now) {
+        return items.flatMap(item -> now
                         .loss(item, true)
                         .map(loss -> item.name() + (now.items().containsKey(item.name()) ? " (" + loss + ")" : ""))
                         .stream())

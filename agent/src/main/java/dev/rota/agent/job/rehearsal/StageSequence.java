@@ -121,6 +121,11 @@ final class StageSequence {
             schema = compare(inside, hops.get(i), schema, report);
             if (last) {
                 trial.answer(report);
+                Optional<String> loss = trial.loss();
+                if (loss.isPresent()) {
+                    announce(Stage.CENSUS.label(), i, "");
+                    throw RehearsalFailure.failed(StepCode.UNEXPECTED_OUTPUT.name(), loss.get());
+                }
             } else {
                 var open =
                         CompatibilityTrial.unanswered("only the last hop of a rehearsal is tried with the old release");

@@ -258,6 +258,34 @@ class RehearsalRunTest {
         assertEnded(rehearse("2.0"), REHEARSAL_OUTCOME_FAILED, "TIMED_OUT");
     }
 
+    /** The copy has a module and 1000 users, and its migration leaves this census. */
+    private RehearsalResult migratingTo(String census) throws IOException {
+        site.shell("restore", "printf 'mod_mam\\nusers=1000\\n' > \"$ROOT/data/census\"; cp \"$1/backup/schema\" \"$ROOT/data\"");
+        site.shell("migrate", "printf '" + census + "' > \"$ROOT/data/census\"");
+        site.set("census", "{run: [cat, \"${root}/data/census\"]}");
+        return rehearse("2.0");
+    }
+
+    @Test
+    @Tag("soak")
+    void lostDataFailsTheRehearsal() throws IOException {
+        RehearsalResult result = migratingTo("mod_mam\nusers=3\n");
+
+        assertEnded(result, REHEARSAL_OUTCOME_FAILED, "UNEXPECTED_OUTPUT");
+        assertThat(result.getFailedStage()).isEqualTo("census");
+        assertThat(result.getMessage()).isEqualTo("the upgrade loses data: users (fell from 1000 to 3)");
+        assertThat(result.getHops(0).getIntact().getVerdict()).isEqualTo("no");
+    }
+
+    @Test
+    @Tag("soak")
+    void aDroppedModuleIsOnlyAFinding() throws IOException {
+        RehearsalResult result = migratingTo("users=1000\n");
+
+        assertEnded(result, RehearsalOutcome.REHEARSAL_OUTCOME_PASSED, "");
+        assertThat(result.getHops(0).getIntact().getCause()).isEqualTo("the new release lacks mod_mam");
+    }
+
     @Test
     @Tag("soak")
     void theMemoryLimitCountsDaemons() throws IOException {
