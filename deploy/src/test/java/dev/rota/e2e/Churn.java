@@ -98,7 +98,7 @@ final class Churn implements AutoCloseable {
         System.out.println(mode + ", " + (cycles.get() - before) + " cycles: " + Json.text(rollout, "census"));
         assertThat(Json.text(rollout, "mode")).isEqualTo(mode);
         assertThat(Json.text(rollout, "census"))
-                .startsWith("no loss")
+                .startsWith("compared")
                 .contains(scene.product().nodes())
                 .contains(kinds);
         await("the churn goes on")

@@ -86,6 +86,14 @@ public record Census(SortedMap<String, CensusItem> items, boolean passive) {
                 : Optional.empty();
     }
 
+    /** How a count from another census has fallen, such as "users 1000 -> 501", whether or not that is a {@link #loss}. */
+    public Optional<String> decline(CensusItem before) {
+        return find(before)
+                .filter(now ->
+                        now.count().orElse(Long.MAX_VALUE) < before.count().orElse(0))
+                .map(now -> before.name() + " " + before.value() + " -> " + now.value());
+    }
+
     private Optional<CensusItem> find(CensusItem like) {
         CensusItem same = items.get(like.name());
         if (same != null || !like.name().equals(like.kind() + FOLDED)) {

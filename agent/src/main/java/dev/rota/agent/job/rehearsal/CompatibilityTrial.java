@@ -97,6 +97,7 @@ final class CompatibilityTrial {
     private void compareCensus(String listing) {
         lostData = comparison.lostData(listing);
         named("the new release lacks ", comparison.missing(listing)).ifPresent(findings::add);
+        named("counts fell: ", comparison.declines(listing)).ifPresent(findings::add);
     }
 
     /** The data that the upgrade has lost on the copy, once the trial has {@linkplain #answer answered}. */

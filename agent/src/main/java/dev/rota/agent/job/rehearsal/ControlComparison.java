@@ -38,6 +38,15 @@ final class ControlComparison {
         return losses(expected().filter(item -> item.count().isPresent()), Census.parse(listing));
     }
 
+    /** The counts that have fallen, but not so far that they are {@linkplain #missing missing}. */
+    List<String> declines(String listing) {
+        Census now = Census.parse(listing);
+        return expected()
+                .filter(item -> now.loss(item, true).isEmpty())
+                .flatMap(item -> now.decline(item).stream())
+                .toList();
+    }
+
     private Stream<CensusItem> expected() {
         return Stream.ofNullable(control)
                 .flatMap(Census::stream)

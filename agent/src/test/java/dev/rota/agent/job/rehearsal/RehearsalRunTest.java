@@ -260,7 +260,9 @@ class RehearsalRunTest {
 
     /** The copy has a module and 1000 users, and its migration leaves this census. */
     private RehearsalResult migratingTo(String census) throws IOException {
-        site.shell("restore", "printf 'mod_mam\\nusers=1000\\n' > \"$ROOT/data/census\"; cp \"$1/backup/schema\" \"$ROOT/data\"");
+        site.shell(
+                "restore",
+                "printf 'mod_mam\\nusers=1000\\n' > \"$ROOT/data/census\"; cp \"$1/backup/schema\" \"$ROOT/data\"");
         site.shell("migrate", "printf '" + census + "' > \"$ROOT/data/census\"");
         site.set("census", "{run: [cat, \"${root}/data/census\"]}");
         return rehearse("2.0");
@@ -279,11 +281,12 @@ class RehearsalRunTest {
 
     @Test
     @Tag("soak")
-    void aDroppedModuleIsOnlyAFinding() throws IOException {
-        RehearsalResult result = migratingTo("users=1000\n");
+    void aDroppedModuleAndASmallerFallAreOnlyFindings() throws IOException {
+        RehearsalResult result = migratingTo("users=501\n");
 
         assertEnded(result, RehearsalOutcome.REHEARSAL_OUTCOME_PASSED, "");
-        assertThat(result.getHops(0).getIntact().getCause()).isEqualTo("the new release lacks mod_mam");
+        assertThat(result.getHops(0).getIntact().getCause())
+                .isEqualTo("the new release lacks mod_mam; counts fell: users 1000 -> 501");
     }
 
     @Test

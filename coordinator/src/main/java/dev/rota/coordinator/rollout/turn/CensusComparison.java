@@ -2,6 +2,7 @@ package dev.rota.coordinator.rollout.turn;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
@@ -36,6 +37,9 @@ public final class CensusComparison {
     /** The prefix of the facts that count a node's compared items: {@code compared.NODE/KIND}. */
     static final String COMPARED = "compared.";
 
+    /** The prefix of the facts that name the counts which have fallen on a node, however little. */
+    static final String FELL = "fell.";
+
     private final RolloutState state;
     private final Map<String, NodeObservation> view;
     private final Set<String> accepted;
@@ -44,6 +48,7 @@ public final class CensusComparison {
     private final SortedMap<String, String> repeated = new TreeMap<>();
 
     private final SortedMap<String, Integer> compared = new TreeMap<>();
+    private final SortedMap<String, List<String>> declines = new TreeMap<>();
 
     private CensusComparison(RolloutState state, Map<String, NodeObservation> view) {
         this.state = state;
@@ -233,6 +238,11 @@ public final class CensusComparison {
             } else if (counted) {
                 compared.merge(COMPARED + node + "/" + item.kind(), 1, Integer::sum);
             }
+            if (counted && !fleeting) {
+                now.decline(item)
+                        .ifPresent(decline -> declines.computeIfAbsent(node, any -> new ArrayList<>())
+                                .add(decline));
+            }
             now.loss(item, otherRelease)
                     .filter(loss -> usable.stream().allMatch(control -> keeps(control, item, now)))
                     .filter(loss -> !item.is(Mark.MASTER) || !movedToPeer(own, query, item, otherRelease))
@@ -295,6 +305,7 @@ public final class CensusComparison {
         SortedMap<String, String> facts = new TreeMap<>(repeated);
         differences.forEach((key, problem) -> facts.put(key, problem.sentence()));
         compared.forEach((key, count) -> facts.put(key, count.toString()));
+        declines.forEach((node, counts) -> facts.put(FELL + node, NameLists.text(counts) + " on " + node));
         return facts;
     }
 }

@@ -106,9 +106,17 @@ public final class CensusResult {
             int items = counts.values().stream().mapToInt(Integer::intValue).sum();
             // A restore loses what was added since its backup, which is not compared.
             boolean restored = s.plan().restoresBackups();
-            String verdict = !parts.isEmpty() ? "compared " : restored ? "found " : "no loss in ";
+            String verdict = restored && parts.isEmpty() ? "found " : "compared ";
             parts.add(verdict + items + (items == 1 ? " item" : " items") + (restored ? " from before the upgrade" : "")
                     + " on " + NameLists.text(nodes) + " (" + NameLists.text(kinds) + ")");
+        }
+        List<String> declines = gates(s).stream()
+                .filter(CensusResult::passed)
+                .flatMap(r -> facts(r, CensusComparison.FELL).values().stream())
+                .distinct()
+                .toList();
+        if (!declines.isEmpty()) {
+            parts.add("counts fell: " + NameLists.sentences(declines));
         }
         if (!uncompared.isEmpty()) {
             parts.add("not compared: " + NameLists.text(uncompared));

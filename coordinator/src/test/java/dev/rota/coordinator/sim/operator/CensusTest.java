@@ -81,7 +81,8 @@ class CensusTest {
                     s.run("heal", "rota rollouts retry shop");
                     assertSucceeds(s);
                     assertThat(CensusResult.summary(rollout(s)))
-                            .startsWith("no loss")
+                            .startsWith("compared")
+                            .doesNotContain("fell")
                             .contains("n1, n2, n3", "plugin");
                 },
                 Trait.DOWNGRADE);
@@ -172,6 +173,20 @@ class CensusTest {
             } else {
                 assertSucceeds(s);
             }
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1,'',n1", "all,'',n1", "all,' --mode full-stop',n3"})
+    void theResultNamesACountThatFellWithoutAHold(String where, String options, String named) {
+        run(s -> {
+            s.world().census().set("all", "users=1000", "groups=5", "volatile: jobs=40");
+            s.run(UPGRADE + options, "until stop");
+            s.world().census().set(where, "users=501", "groups=6", "volatile: jobs=30");
+            assertSucceeds(s);
+            assertThat(CensusResult.summary(rollout(s)))
+                    .contains("; counts fell: users 1000 -> 501 on ", "501 on " + named)
+                    .doesNotContain("no loss", "jobs 40", "groups 5");
         });
     }
 
@@ -337,8 +352,7 @@ class CensusTest {
                     assertSucceeds(s);
                     assertThat(rollout(s).plan().restoresBackups()).isTrue();
                     assertThat(CensusResult.summary(rollout(s)))
-                            .contains("n1, n2, n3")
-                            .doesNotContain("no loss");
+                            .contains("from before the upgrade on n1, n2, n3");
                 },
                 Trait.RESTORE);
     }
