@@ -78,9 +78,17 @@ public final class RolloutDescriptions {
             String back = r.rollbacks().keySet().stream()
                     .map(n -> n + " to " + HoldAnswers.before(r, n))
                     .collect(Collectors.joining(", "));
-            return what + " was rolled back (by " + b.by() + "): " + back + losses(r) + "; " + out(r);
+            return what + " was rolled back (by " + b.by() + "): " + back + losses(r) + "; " + out(r) + untested(r);
         }
         return what + " succeeded" + (skips(r).isEmpty() ? "" : ", but without " + NameLists.text(skips(r)));
+    }
+
+    /** A sentence suffix for a rollout that has rolled its turns back. No smoke gate follows that, so that none can stop it halfway. */
+    static String untested(RolloutState r) {
+        return r.plan().monitoringPolicy().runsSmokeTests()
+                ? "; no smoke test ran after the rollback: run 'rota doctor "
+                        + r.plan().cluster() + "'"
+                : "";
     }
 
     /** A sentence suffix with the writes that the restores of a rollout's own rollback have taken out of service. */

@@ -211,7 +211,7 @@ public record WaitExplanation(
                             + "; see 'rota recover " + s.plan().cluster() + "'"),
                     Optional.empty());
         } else if (s.status() instanceof RolloutStatus.RolledBack r) {
-            return simple(s, Awaited.nothing(rolledBack(s, r)), Optional.empty());
+            return simple(s, Awaited.nothing(rolledBack(s, r) + RolloutDescriptions.untested(s)), Optional.empty());
         } else if (s.status().ended()) {
             return simple(s, Awaited.nothing("the rollout has ended"), Optional.empty());
         }

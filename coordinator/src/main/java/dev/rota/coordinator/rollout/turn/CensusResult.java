@@ -92,6 +92,9 @@ public final class CensusResult {
         }
         uncompared.removeAll(nodes);
         nodes.forEach(node -> withoutBaseline(s, node).forEach(query -> uncompared.add("'" + query + "' of " + node)));
+        if (s.plan().monitoringPolicy().takesCensus()) {
+            s.rollbacks().keySet().forEach(node -> uncompared.add(node + " after its rollback"));
+        }
 
         List<String> parts = new ArrayList<>();
         SortedMap<String, String> open = unresolved(s);

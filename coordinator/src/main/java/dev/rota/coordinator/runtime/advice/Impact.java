@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.advice;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.runtime.advice.model.Situation;
 import java.util.List;
@@ -43,10 +44,19 @@ public record Impact(Service service, String sentence) {
     private static String nodes(Situation s) {
         List<String> failing = s.failingSmokeTests();
         List<String> silent = s.nodes().filter(node -> s.seen(node).isEmpty()).toList();
+        List<String> untested =
+                s.nodes().filter(node -> s.works(node) && hasOpenTest(s, node)).toList();
         return s.nodes().filter(s::inService).count() + " of "
                 + s.cluster().nodes().size() + " nodes in service"
                 + (failing.isEmpty() ? "" : ", smoke tests fail on " + NameLists.text(failing))
+                + (untested.isEmpty() ? "" : ", smoke tests have no result on " + NameLists.text(untested))
                 + (silent.isEmpty() ? "" : ", no answer from " + NameLists.text(silent));
+    }
+
+    private static boolean hasOpenTest(Situation s, String node) {
+        return s.seen(node).flatMap(NodeObservation::smoke).stream()
+                .flatMap(smoke -> smoke.failures().keySet().stream())
+                .anyMatch(SmokeReport::inconclusive);
     }
 
     /** Whether a role or a shard has no node in service. */

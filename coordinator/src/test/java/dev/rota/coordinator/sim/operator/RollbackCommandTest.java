@@ -3,6 +3,10 @@ package dev.rota.coordinator.sim.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.explain.RolloutDescriptions;
+import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.turn.CensusResult;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -201,5 +205,31 @@ class RollbackCommandTest {
                 "shared restore full-stop",
                 "up; until backup; outage 50; until stop",
                 s -> assertReturns(s, ROLLBACK + " --accept-loss", 1));
+    }
+
+    @Test
+    void theRollbackOfATurnSaysWhatWasNotTested() {
+        after("downgrade census", "fail start FAILS_BEFORE_EFFECT; up --on-failure rollback-node; settle", s -> {
+            RolloutState rollout = s.world().committed().inOrder().get(0);
+            String untested = "no smoke test ran after the rollback: run 'rota doctor shop'";
+            assertThat(RolloutDescriptions.finished(rollout)).endsWith(untested);
+            assertThat(WaitExplanation.explain(rollout, node -> true, rollout.startedAt())
+                            .waitingFor())
+                    .endsWith(untested);
+            assertThat(CensusResult.summary(rollout)).endsWith("not compared: n1 after its rollback");
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            settle        | the service is up: 3 of 3 nodes in service
+            fail-smoke n1 | users may be affected: 3 of 3 nodes in service, smoke tests fail on n1
+            slow n1       | the service is up: 3 of 3 nodes in service, smoke tests have no result on n1
+            """)
+    void itsLastLineRestsOnFreshSmokeTests(String fault, String impact) {
+        after(
+                "downgrade",
+                "fail start FAILS_BEFORE_EFFECT; up; settle; " + ROLLBACK + "; " + fault,
+                s -> assertThat(s.session().advice().getImpact()).isEqualTo(impact));
     }
 }
