@@ -75,9 +75,11 @@ class InventoryFailoverTest {
     private final Map<String, ManagedChannel> channels = new TreeMap<>();
     private final StringBuilder members = new StringBuilder("coordinators:\n");
 
+    private Authority authority;
+
     @BeforeEach
     void start() throws ExecutionException, IOException, InterruptedException {
-        Authority authority = Authority.init(directory.resolve("ca"), "c1", Instant::now);
+        authority = Authority.init(directory.resolve("ca"), "c1", Instant::now);
         authority.issueOperator("ada", Role.ADMIN).writeTo(directory.resolve("ada"));
         authority.issueOperator("otto", Role.OPERATOR).writeTo(directory.resolve("otto"));
         for (String node : List.of("n1", "n2", "q1")) {
@@ -144,7 +146,8 @@ class InventoryFailoverTest {
                         .getCluster())
                 .isEqualTo("chat");
         assertThat(end(removed)).contains("was removed");
-        assertThat(end(replaced)).contains("was replaced");
+        assertThat(ended(replaced).getDescription()).containsAnyOf("was replaced", "was revoked");
+        Instant revoked = Instant.now();
         FetchArtifactRequest fetch =
                 FetchArtifactRequest.newBuilder().setSha256("a".repeat(64)).build();
         assertThatThrownBy(() -> AgentLinkGrpc.newBlockingStub(channel("n2", first))
@@ -157,6 +160,14 @@ class InventoryFailoverTest {
 
         assertThat(nodes(next)).containsExactly("n1", "q1");
         assertThat(end(connect(next, "n2", "b"))).contains("was removed");
+        var withOldKey = connect(next, "n1", "emptied");
+        assertThatThrownBy(() -> welcomed(withOldKey)).hasMessageContaining("was revoked");
+
+        // A certificate is dated in whole seconds.
+        await().until(() -> Instant.now().getEpochSecond() > revoked.getEpochSecond());
+        authority.issueAgent("n1").writeTo(directory.resolve("n1-new"));
+        Objects.requireNonNull(channels.put("n1@" + next, channel("n1-new", next)))
+                .shutdownNow();
         assertThat(end(connect(next, "n1", "old"))).contains("was replaced");
         welcomed(connect(next, "n1", "new"));
         welcomed(connect(next, "q1", "a"));
@@ -295,10 +306,14 @@ class InventoryFailoverTest {
     }
 
     private static String end(StreamRecorder<CoordinatorMessage> stream) throws Exception {
-        assertThat(stream.awaitCompletion(60, TimeUnit.SECONDS)).isTrue();
-        Status status = Status.fromThrowable(Objects.requireNonNull(stream.getError()));
+        Status status = ended(stream);
         assertThat(status.getCode()).as("%s", status).isEqualTo(Status.Code.FAILED_PRECONDITION);
         return String.valueOf(status.getDescription());
+    }
+
+    private static Status ended(StreamRecorder<CoordinatorMessage> stream) throws Exception {
+        assertThat(stream.awaitCompletion(60, TimeUnit.SECONDS)).isTrue();
+        return Status.fromThrowable(Objects.requireNonNull(stream.getError()));
     }
 
     private OperatorGrpc.OperatorBlockingStub operator(String coordinator) {

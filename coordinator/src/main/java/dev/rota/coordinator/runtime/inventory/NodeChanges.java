@@ -8,6 +8,8 @@ import dev.rota.contract.yaml.Nearest;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.NameRule;
+import dev.rota.coordinator.domain.access.Access;
+import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
@@ -28,6 +30,7 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -160,20 +163,19 @@ public final class NodeChanges {
             if (!successor.equals(old)) {
                 changes = changes.with(successor, cluster.name(), cluster.recipe(), node);
             }
-            List<String> hints = new ArrayList<>(List.of(joinHint(newName)));
+            List<String> hints = new ArrayList<>(List.of("the certificates and tokens of " + node
+                    + " were revoked; 'rota tokens create --node " + newName
+                    + "' prints the command that sets up the new machine's agent"));
             if (newName.equals(node)) {
                 changes = changes.with(node, replacement(node, cluster));
-                if (instances.apply(node).isEmpty()) {
-                    hints.add("the old agent has not connected to this leader, so it cannot be told from the new one;"
-                            + " if its machine may come back, first run: rota identities revoke " + node
-                            + " --reason TEXT");
-                }
             } else {
                 requireUnused(newName);
                 changes = removing(changes, node, hints);
             }
             leftovers(cluster, node).ifPresent(hints::add);
             neededBackup(cluster, node).ifPresent(hints::add);
+            check(cluster.name(), changes);
+            revoke(node, by);
             commit(requestId, cluster.name(), changes, node, by + " replaced node " + node + " by " + newName);
             ClusterData data = state.get().clusterFacts().data().get(cluster.name());
             if (data != null && newName.equals(node)) {
@@ -183,6 +185,20 @@ public final class NodeChanges {
             }
             return result(cluster.name(), hints);
         });
+    }
+
+    /** The old disk has the key. This precedes the entry that completes the request, so that no failover loses it. */
+    private void revoke(String node, String by) throws Refusal {
+        Access access = state.get()
+                .registry()
+                .access()
+                .revoking(
+                        new Principal(Principal.Kind.AGENT, node),
+                        by,
+                        "its machine was replaced",
+                        clock.now().truncatedTo(ChronoUnit.MILLIS));
+        proposer.propose(
+                new Entry.RegistryChanged("", "", state.get().registry().with(access)));
     }
 
     /** Fails as the removal of the node would, and changes nothing. */
@@ -264,7 +280,7 @@ public final class NodeChanges {
         } else if (!changes.retired(name).isEmpty()) {
             changes =
                     changes.with(name, new Replacement(changes.replacedAt(name).orElseThrow(), List.of()));
-            done.add("the agents of its replaced machines are admitted again");
+            done.add("the agents of its replaced machines are admitted again, once they have a new certificate");
         }
         String already = name + " was already in cluster " + cluster.name() + "; ";
         if (done.isEmpty()) {
