@@ -351,6 +351,7 @@ public final class Coordinator implements AutoCloseable {
                 new PlanSurveys(agents, observer, agentQueries, replica::term, clock, () -> post.execute(surveyed));
         this.admission = new AdmissionCheck(
                 state,
+                config,
                 new PlanRequirements(state, config, agents, preconditions, forecasts, policies),
                 surveys,
                 rechecks,

@@ -5,6 +5,7 @@ import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.notes.text.Block;
@@ -15,6 +16,7 @@ import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
 import dev.rota.coordinator.runtime.loop.AdmissionGuard;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanRequirement.Kind;
@@ -40,6 +42,7 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
 
     private final Map<String, Report> reports = new HashMap<>();
     private final StateReader state;
+    private final ClusterConfig config;
     private final PlanRequirements requirements;
     private final PlanSurveys surveys;
     private final NodeRechecks rechecks;
@@ -48,6 +51,7 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
 
     public AdmissionCheck(
             StateReader state,
+            ClusterConfig config,
             PlanRequirements requirements,
             PlanSurveys surveys,
             NodeRechecks rechecks,
@@ -55,6 +59,7 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
             IntSupplier featureLevel) {
         this.featureLevel = featureLevel;
         this.state = state;
+        this.config = config;
         this.requirements = requirements;
         this.surveys = surveys;
         this.rechecks = rechecks;
@@ -109,6 +114,10 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
     @Override
     public Optional<Block> check(RolloutState before, RolloutState after) {
         rechecks.transition(before, after, () -> surveys.current(before).filter(any -> FirstChange.ahead(before)));
+        Optional<CalendarAdmission> hazard = hazardOfLaterHop(before);
+        if (hazard.isPresent() && FirstChange.begins(before, after)) {
+            return Optional.of(new Block(hazard.get(), false));
+        }
         boolean decisive = FirstChange.begins(before, after)
                 || (before.status() instanceof RolloutStatus.WaitingForCalendar
                         && after.status() instanceof RolloutStatus.Running);
@@ -157,7 +166,7 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
         if (!FirstChange.ahead(r)) {
             reports.remove(cluster);
             surveys.forget(r);
-            return calendar;
+            return hazardOfLaterHop(r).orElse(calendar);
         }
         if (r.status() instanceof RolloutStatus.Running && surveys.current(r).isEmpty()) {
             // Asking during the preparation spares the rollout a wait at its end.
@@ -179,6 +188,26 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
             reports.put(cluster, last);
         }
         return last.unmet().orElse(calendar);
+    }
+
+    /**
+     * Safety rule 7, for a hazard that has become known during an earlier hop. A hop that has changed a node continues, because waiting
+     * would only keep the old nodes beside the new one for longer.
+     */
+    private Optional<CalendarAdmission> hazardOfLaterHop(RolloutState r) {
+        boolean betweenHops = r.batch() > 0
+                && r.hop().firstBatch() > 0
+                && r.nodes().keySet().stream().noneMatch(r::changed);
+        if (!betweenHops) {
+            return Optional.empty();
+        }
+        return new MissedHazards(config.recipes().find(r.plan().product()), state.get())
+                .of(r.plan(), r.hop())
+                .map(why -> CalendarAdmission.closed(
+                        CalendarAdmission.STALE_PLAN,
+                        "the hop to " + r.hop().to() + " was planned soft, but " + why
+                                + "; end this rollout and plan again: 'rota rollouts abort " + r.id() + "'",
+                        Optional.empty()));
     }
 
     /** Released engines and clients know one code for a wait that is not the calendar's. The list has the specific one. */

@@ -306,6 +306,10 @@ final class OperatorWorld extends Site {
                 revision = setting.equals("recipe") ? 1 : ShopRecipe.CORRECTED;
                 agents().forEach(a -> a.crash(500));
             }
+            case "hazard" -> {
+                revision = ShopRecipe.WITH_HAZARD;
+                agents().forEach(a -> a.crash(500));
+            }
             default -> throw new IllegalArgumentException("no setting " + setting);
         }
         requirements.lift(on ? "nothing" : setting);

@@ -2,10 +2,12 @@ package dev.rota.coordinator.sim.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -109,6 +111,37 @@ class ProductionEvidenceTest {
             assertThat(s.output("rota rollouts rollback shop")).contains("[NO_WAY_BACK]");
             s.run("rota rollouts abort shop", "settle", "heal", "rota plan shop --rollback-of shop-1 --accept-loss");
             assertThat(s.batches("restore")).containsExactly("n1");
+        });
+    }
+
+    private static void learnHazardInFirstTurn(Scripted s) {
+        s.run("rota upgrade shop --to 3.0", "until install", "rota rollouts pause shop", "settle");
+        s.run("config hazard", "sleep 10", "rota rollouts adopt-recipe shop", "rota rollouts resume shop", "settle");
+    }
+
+    @Test
+    void aLaterHopDoesNotBeginSoftlyOnceItsHazardIsKnown() {
+        Scripted.run(product(Trait.HOPS), s -> {
+            learnHazardInFirstTurn(s);
+            s.run("sleep 60");
+            assertThat(s.world().shop().servers()).allMatch(server -> server.running == 2 && !server.drained);
+            assertThat(s.world().active().orElseThrow().status())
+                    .isInstanceOfSatisfying(
+                            RolloutStatus.WaitingForCalendar.class,
+                            waiting -> assertThat(waiting.sentence()).contains("3.0 changes the record of carts"));
+
+            s.run("rota rollouts abort shop", "settle", "rota upgrade shop --to 3.0", "settle");
+
+            assertThat(s.rollouts()).containsExactly("shop-1 aborted", "shop-2 succeeded");
+            assertThat(s.world().committed().inOrder().get(1).plan().mode()).isEqualTo(Mode.FULL_STOP);
+        });
+    }
+
+    @Test
+    void aHopThatHasPassedItsHazardIsFinished() {
+        Scripted.run(product(), s -> {
+            learnHazardInFirstTurn(s);
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
         });
     }
 

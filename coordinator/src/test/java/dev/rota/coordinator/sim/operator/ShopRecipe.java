@@ -19,6 +19,9 @@ final class ShopRecipe {
     /** The revision that promises no compatibility between releases. */
     static final int CORRECTED = 2;
 
+    /** The revision that knows a hazard of release 3.0. */
+    static final int WITH_HAZARD = 3;
+
     private static final Map<String, Recipes> LOADED = new ConcurrentHashMap<>();
     private static final String FIXED = """
             format: 1
@@ -72,6 +75,9 @@ final class ShopRecipe {
         }
         line(Trait.SHARED, "shared_data: true");
         line(Trait.SHRINK, "full_stop: {strategy: shrink}");
+        if (revision == WITH_HAZARD) {
+            text.append("hazards: [{release: '3.0', why: changes the record of carts}]\n");
+        }
         if (revision != CORRECTED) {
             line(Trait.DOWNGRADE, "downgrade: true");
         }
