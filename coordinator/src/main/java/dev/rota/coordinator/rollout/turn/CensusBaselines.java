@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.CensusBaseline;
 import dev.rota.coordinator.domain.monitoring.MemberDifferences;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides when a node's census becomes its baseline: as late as possible, so that little ordinary use comes between it and the turn. */
@@ -30,6 +32,9 @@ public final class CensusBaselines {
 
     /** The key of the baseline that precedes a {@code finalize}. No node has this name. */
     private static final String FINALIZE = "(finalize)";
+
+    /** Followed by a node's name, the key of the census that precedes the first backup of its group in a soft upgrade. */
+    private static final String BACKUP = "(backup) ";
 
     /** In a soft turn, the first of these phases has a take-out gate. */
     private static final Set<Phase> TAKES_OUT = EnumSet.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP);
@@ -139,6 +144,8 @@ public final class CensusBaselines {
             return false;
         } else if (recovers(s)) {
             return s.census().isEmpty();
+        } else if (isBackupInService(s, node, phase)) {
+            return beforeBackup(s, node).isEmpty();
         }
         Optional<CensusBaseline> baseline = of(s, node);
         if (baseline.isEmpty()) {
@@ -147,6 +154,21 @@ public final class CensusBaselines {
         }
         boolean drainsForFullStop = s.hop().mode() == Mode.FULL_STOP && phase == Phase.DRAIN;
         return drainsForFullStop && baseline.get().batch() != s.batch();
+    }
+
+    /** Whether users can add items between this backup and the first turn. Only the rollback of a first hop is compared. */
+    private static boolean isBackupInService(RolloutState s, String node, Phase phase) {
+        return phase == Phase.BACKUP
+                && s.plan().operation() instanceof Operation.Upgrade
+                && s.hop().mode() == Mode.SOFT
+                && s.hop().firstBatch() == 0
+                && s.plan().groupOf(node).nodes().stream().noneMatch(s::changed);
+    }
+
+    private static Optional<CensusBaseline> beforeBackup(RolloutState s, String node) {
+        return s.plan().groupOf(node).nodes().stream()
+                .flatMap(member -> Stream.ofNullable(s.census().get(BACKUP + member)))
+                .findFirst();
     }
 
     private static boolean hasEndedChange(RolloutState s, String node) {
@@ -161,7 +183,15 @@ public final class CensusBaselines {
      * @param origin the rollout that this one rolls back
      */
     public static Map<String, CensusBaseline> before(
-            RolloutState s, String stepNode, Map<String, NodeObservation> view, Optional<RolloutState> origin) {
+            RolloutState s,
+            String stepNode,
+            Phase phase,
+            Map<String, NodeObservation> view,
+            Optional<RolloutState> origin) {
+        if (isBackupInService(s, stepNode, phase)) {
+            NodeObservation own = view.get(stepNode);
+            return Map.of(BACKUP + stepNode, CensusBaseline.of(s.batch(), own == null ? Map.of() : own.census()));
+        }
         // The other nodes of a soft rollout have turns of their own, which may have begun or may be hours away.
         boolean ownTurn = s.hop().mode() == Mode.SOFT && !recovers(s);
         Stream<String> nodes = ownTurn
@@ -220,7 +250,7 @@ public final class CensusBaselines {
         return kept;
     }
 
-    /** The node's baseline without the shared items that are newer than the first turn, whose backup may be restored. */
+    /** The node's baseline without the shared items that are newer than the first backup, which may be restored. */
     private static Map<String, Census> backedUp(RolloutState undone, String node) {
         Map<String, Census> beforeOwnTurn = queries(undone, node);
         Map<String, Census> beforeFirstTurn = undone.plan().groupOf(node).nodes().stream()
@@ -228,10 +258,15 @@ public final class CensusBaselines {
                 .min(Comparator.comparingInt(CensusBaseline::batch))
                 .<Map<String, Census>>map(CensusBaseline::queries)
                 .orElse(beforeOwnTurn);
+        Map<String, Census> beforeBackup = beforeBackup(undone, node)
+                .<Map<String, Census>>map(CensusBaseline::queries)
+                .orElse(beforeFirstTurn);
         Map<String, Census> kept = new TreeMap<>();
         beforeOwnTurn.forEach((query, had) -> {
-            Census inBackup = beforeFirstTurn.getOrDefault(query, had);
-            kept.put(query, had.with(had.stream().filter(item -> !item.shared() || has(inBackup, item))));
+            Census atFirstTurn = beforeFirstTurn.getOrDefault(query, had);
+            Census atBackup = beforeBackup.getOrDefault(query, atFirstTurn);
+            Predicate<CensusItem> inBackup = item -> has(atBackup, item) && has(atFirstTurn, item);
+            kept.put(query, had.with(had.stream().filter(item -> !item.shared() || inBackup.test(item))));
         });
         return kept;
     }

@@ -267,7 +267,7 @@ public final class NodeRechecks implements StepAdmission {
         List<BaselineProblem> recovered = SmokeEvaluation.recovered(r, round.view);
         Map<String, CensusBaseline> census = censusDue && problems.isEmpty()
                 ? CensusBaselines.before(
-                        r, node, round.view, r.plan().rollbackOf().flatMap(replica.state()::rollout))
+                        r, node, phase, round.view, r.plan().rollbackOf().flatMap(replica.state()::rollout))
                 : Map.of();
         if (problems.isEmpty() && recovered.isEmpty() && census.isEmpty()) {
             return true;

@@ -351,8 +351,27 @@ class CensusTest {
                     s.run("rota plan shop --rollback-of shop-1 --from-backups --accept-loss --apply");
                     assertSucceeds(s);
                     assertThat(rollout(s).plan().restoresBackups()).isTrue();
-                    assertThat(CensusResult.summary(rollout(s)))
-                            .contains("from before the upgrade on n1, n2, n3");
+                    assertThat(CensusResult.summary(rollout(s))).contains("from before the upgrade on n1, n2, n3");
+                },
+                Trait.RESTORE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoreMustReturnOnlyWhatWasThereAtTheBackup(boolean losesOlderItem) {
+        run(
+                s -> {
+                    s.world().census().set("all", "user early");
+                    s.run(UPGRADE, "until backup");
+                    s.world().census().set("all", "user early", "user late");
+                    s.run("settle", "rota plan shop --rollback-of shop-1 --from-backups --accept-loss --apply");
+                    s.run("until restore");
+                    s.world().census().set("all", losesOlderItem ? "user other" : "user early");
+                    if (losesOlderItem) {
+                        assertHeld(s, "n1", "user early");
+                    } else {
+                        assertSucceeds(s);
+                    }
                 },
                 Trait.RESTORE);
     }
