@@ -1,5 +1,5 @@
 <?php
-// Stands in for Nextcloud's lib/base.php, with the one service that Rota asks for.
+// Stands in for Nextcloud's lib/base.php, with the services that Rota asks for.
 namespace OC\App\AppStore\Fetcher {
     class AppFetcher
     {
@@ -21,6 +21,41 @@ namespace OC\App\AppStore\Fetcher {
             }
             // The real store always has some app.
             return storeEnabled() ? [...$apps, ['id' => 'notes']] : [];
+        }
+    }
+}
+
+namespace OCP {
+    class IConfig
+    {
+        public function getSystemValue(string $name, mixed $default): mixed
+        {
+            return config()[$name] ?? $default;
+        }
+    }
+
+    class IDBConnection
+    {
+        public function prepare(string $query): \PDOStatement
+        {
+            return database()->prepare(str_replace('*PREFIX*', 'oc_', $query));
+        }
+
+        public function executeQuery(string $query, array $values): \PDOStatement
+        {
+            $statement = $this->prepare($query);
+            $statement->execute($values);
+            return $statement;
+        }
+
+        public function beginTransaction(): void
+        {
+            database()->beginTransaction();
+        }
+
+        public function commit(): void
+        {
+            database()->commit();
         }
     }
 }

@@ -43,7 +43,8 @@ apache_with_mariadb() {
     options=(--database mysql --database-host localhost)
 }
 
-# set_up ARCHIVE nginx_with_postgresql|apache_with_mariadb: PHP never looks for changed code, as the vendor's tuning guide suggests.
+# set_up ARCHIVE nginx_with_postgresql|apache_with_mariadb [COMMAND]...: the command adds to the configuration.
+# PHP never looks for changed code, as the vendor's tuning guide suggests.
 set_up() {
     local options
     tar -C /var/www -xf "$1"
@@ -54,6 +55,7 @@ set_up() {
 <?php \$CONFIG = ['appstoreenabled' => false, 'has_internet_connection' => false, 'updatechecker' => false, 'setup_create_db_user' => false,
   'proxy' => '127.0.0.1:80', 'skeletondirectory' => '', 'overwrite.cli.url' => '$(cat /srv/site)', 'htaccess.RewriteBase' => '/nextcloud'];
 END
+    "${@:3}"
     chown -R www-data: $root
     occ maintenance:install "${options[@]}" --database-name files --database-user cloud --database-pass "$password" \
         --admin-user admin --admin-pass for-this-test-only
@@ -104,4 +106,85 @@ END
     occ app:enable outdated crashing working
     echo upload_max_filesize=16G >> $root/.user.ini
     sed -i -e '1i Header set X-Above local' -e "\$a Header set X-Below local" $root/.htaccess
+}
+
+# Storages
+
+# start_s3: SeaweedFS, from /shared/weed.
+start_s3() {
+    mkdir /srv/s3
+    echo '{"identities": [{"name": "cloud", "credentials": [{"accessKey": "key", "secretKey": "only-for-this-test"}], "actions": ["Admin"]}]}' > /srv/s3.json
+    install /shared/weed /srv/weed
+    systemd-run --quiet /srv/weed server -dir=/srv/s3 -ip=127.0.0.1 -master.telemetry=false -master.volumeSizeLimitMB=16 -volume.max=100 \
+        -s3 -s3.config=/srv/s3.json
+    timeout 90 sh -c 'until curl -so /dev/null http://127.0.0.1:8333; do sleep 1; done'
+}
+
+# in_bucket objectstore|objectstore_multibucket
+in_bucket() {
+    [ -e /srv/s3 ] || start_s3
+    cat > $root/config/s3.config.php <<END
+<?php \$CONFIG = ['$1' => ['class' => 'OC\Files\ObjectStore\S3', 'arguments' => ['bucket' => 'cloud', 'num_buckets' => 8, 'hostname' => '127.0.0.1',
+  'port' => 8333, 'use_ssl' => false, 'use_path_style' => true, 'key' => 'key', 'secret' => 'only-for-this-test']]];
+END
+}
+
+# The folders disk and s3. Nextcloud does not look for changes in them.
+add_external_storages() {
+    install -d -o www-data /srv/disk
+    occ app:enable files_external
+    occ files_external:create disk local null::null -c datadir=/srv/disk
+    occ files_external:create s3 amazons3 amazons3::accesskey -c bucket=external -c hostname=127.0.0.1 -c port=8333 -c use_ssl=false \
+        -c use_path_style=true -c key=key -c secret=only-for-this-test
+    occ files_external:option 1 filesystem_check_changes 0
+    occ files_external:option 2 filesystem_check_changes 0
+}
+
+# write_files FOLDER...
+write_files() {
+    local folder name
+    for folder; do
+        dav "$folder" -X MKCOL
+        for name in kept longer same-size deleted moved; do dav "$folder/$name" -X PUT -d "old $name"; done
+    done
+}
+
+# change_files FOLDER...
+change_files() {
+    local folder
+    for folder; do
+        dav "$folder/longer" -X PUT -d 'a new text that is much longer than the old'
+        dav "$folder/same-size" -X PUT -d 'new same-size'
+        dav "$folder/deleted" -X DELETE
+        dav "$folder/moved" -X MOVE -H "Destination: $(cat /srv/site)/remote.php/dav/files/admin/$folder/renamed"
+        dav "$folder/added" -X PUT -d 'new added'
+    done
+    dav ../../trashbin/admin/trash -X DELETE
+}
+
+# property NAME PATH: of a file, or of a folder and its entries.
+property() { dav "$2" -X PROPFIND -H 'Depth: 1' | grep -oP "(?<=<d:$1>)[^<]*"; }
+
+# read_files FOLDER: prints NAME=CONTENT for each file that is listed, and fails if one does not open or has another size than listed.
+read_files() {
+    local name content
+    for name in $(property href "$1" | sed '1d; s,.*/,,' | sort); do
+        content=$(dav "$1/$name") && [ "${#content}" = "$(property getcontentlength "$1/$name")" ] || return
+        echo "$name=$content"
+    done
+}
+
+# The keys and ETags of the bucket's objects.
+objects() {
+    # shellcheck disable=SC2016 # PHP code
+    php -r 'require "$argv[1]/3rdparty/autoload.php";
+        $s3 = new Aws\S3\S3Client(["endpoint" => "http://127.0.0.1:8333", "use_path_style_endpoint" => true, "region" => "eu-west-1", "version" => "latest",
+            "credentials" => ["key" => "key", "secret" => "only-for-this-test"]]);
+        foreach ($s3->getIterator("ListObjects", ["Bucket" => "cloud"]) as $object) { echo $object["Key"], " ", $object["ETag"], "\n"; }' -- $root
+}
+
+# Those of them that hold the users' files now. Nextcloud itself replaces others, such as cached scripts.
+objects_of_files() {
+    mysql files -Ne "SELECT concat('urn:oid:', fileid, ' ') FROM oc_filecache WHERE path LIKE 'files/%'" > /srv/keys
+    objects | grep -Ff /srv/keys
 }

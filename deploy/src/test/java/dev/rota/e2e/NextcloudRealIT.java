@@ -12,6 +12,7 @@ import dev.rota.demo.Processes;
 import dev.rota.demo.Site;
 import dev.rota.demo.SystemdHosts;
 import dev.rota.demo.Unavailable;
+import dev.rota.demo.standin.CondaEnvironment;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 class NextcloudRealIT {
     private static final String HOST = "n1";
     private static final String FILE = "dav M%C3%BCller.txt";
+    private static final String KEPT = "kept=old kept";
+    private static final String LONGER = "longer=a new text that is much longer than the old";
+    private static final String SAME_SIZE = "same-size=new same-size";
 
+    private Site site;
     private SystemdHosts hosts;
     private NextcloudReleases releases;
     private String installed;
@@ -37,8 +42,8 @@ class NextcloudRealIT {
 
     @BeforeEach
     void findReleases(@TempDir Path directory) throws IOException {
-        hosts = new SystemdHosts(
-                new Site(InstalledHost.REPOSITORY, directory, 1, new Ports(), new Processes(directory)), List.of(HOST));
+        site = new Site(InstalledHost.REPOSITORY, directory, 1, new Ports(), new Processes(directory));
+        hosts = new SystemdHosts(site, List.of(HOST));
         releases = NextcloudReleases.find();
         installed = releases.installed();
         target = releases.target();
@@ -147,11 +152,49 @@ class NextcloudRealIT {
         rota("doctor", DONE);
     }
 
+    @Test
+    void aRollbackFitsTheDatabaseToABucketAndExternalStoragesAndSparesOtherTables()
+            throws IOException, InterruptedException {
+        join("apache_with_mariadb in_bucket objectstore", "echo --test-account");
+        String folders = "home disk/folder s3/folder";
+        sh("add_external_storages; write_files " + folders);
+        sh("mysql files -e 'CREATE TABLE shop_orders (id INT); INSERT INTO shop_orders VALUES (1)'");
+        assertThat(rota("plan cloud --to " + target, DONE))
+                .containsPattern("left alone: [^;]*bucket cloud")
+                .contains("external storage 1", "external storage 2", "tables files.shop_*")
+                .doesNotContain("not covered");
+        rota("apply --wait " + plan("--to " + target), DONE);
+
+        String etag = sh("property getetag home/same-size");
+        sh("change_files " + folders);
+        sh("mysql files -e 'INSERT INTO shop_orders VALUES (2); CREATE TABLE shop_invoices (id INT)'");
+        List<String> objects = sh("objects_of_files").lines().toList();
+        rota("apply --wait " + plan("--rollback-of cloud --accept-loss"), DONE);
+
+        assertRuns(installed);
+        assertThat(sh("read_files home").lines()).containsExactly(KEPT, LONGER, "moved=old moved", SAME_SIZE);
+        assertThat(sh("property getetag home/same-size")).isNotEqualTo(etag);
+        for (String external : List.of("disk/folder", "s3/folder")) {
+            assertThat(sh("read_files " + external).lines())
+                    .containsExactly("added=new added", KEPT, LONGER, "renamed=old moved", SAME_SIZE);
+        }
+        sh("write_files later1 later2 later3");
+        assertThat(sh("objects").lines()).containsAll(objects);
+        assertThat(sh("mysql files -Ne 'SELECT id FROM shop_orders; SELECT count(*) FROM shop_invoices'")
+                        .lines())
+                .containsExactly("1", "2", "0");
+    }
+
     /** The script {@code options} prints further options of the join command. */
     private void join(String stack, String options) throws IOException, InterruptedException {
         Path deb = RotaPackages.deb();
         try {
             hosts.upBare("bookworm-nextcloud");
+            if (stack.contains("in_bucket")) {
+                CondaEnvironment seaweedfs = new CondaEnvironment(site, "seaweedfs", "4.18");
+                seaweedfs.prepare();
+                RotaPackages.share(hosts, seaweedfs.prefix().resolve("bin/weed"));
+            }
         } catch (Unavailable e) {
             abort(String.valueOf(e.getMessage()));
         }

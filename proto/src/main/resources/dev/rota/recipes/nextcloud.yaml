@@ -86,6 +86,8 @@ environment:
   ROTA_DATABASE_SERVICE: "${database_service}"
   ROTA_HOST: "${host}"
   ROTA_LOG: "${log}"
+  ROTA_SKIP: "${skip}"
+  ROTA_PREFIX: "${script.prefix}"
   ROTA_REPLACE_LIB: "${script.replace-lib}"
   ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
@@ -140,6 +142,7 @@ discover:
 survey:
   run: [sh, "${script.survey}", "${php}", "${root}", "${url}", "${script.probe}", "${script.web-config}", "${script.web}", "${web}", "${data}",
         "${script.facts}", "${script.config}", "${database}", "${database_name}", "${database_password}",
+        "${script.storage}", "${script.places}", "${script.inventory}",
         "${script.installation}", survey, Nextcloud, "${root}", config/config.php, "apache2|httpd|php-fpm", /usr/src/nextcloud/version.php]
   each: '^(?<name>\w+)=(?<value>.*)$'
 while_stopped: refuse                   # later phases rely on what check and drain record
@@ -502,6 +505,10 @@ rollback:
       - title: restore the volumes, which include the code
         when: {compose: .+}
         compose: {do: restore, from: "${reloads}/restored"}
+      # Before occ, which refuses a data directory that a newer release has marked.
+      - title: reconcile the database with the files that are not restored
+        run: [sh, "${script.storage}", reconcile, "${php}", "${root}", "${data}", "${database}", "${database_name}", "${database_password}",
+              "${script.places}", "${script.reconcile}", "${reloads}/restored", "${dump}", "${hop.id}", "${node.name}", "${state.dir}/reconciled"]
       # Other app servers may still be restoring.
       - title: maintenance mode on
         run: ["${php}", "${root}/occ", maintenance:mode, --on]
@@ -687,6 +694,11 @@ scripts:
   entrypoint: {file: nextcloud/entrypoint.sh}
   web-config: {file: nextcloud/web-config.php}
   survey: {file: nextcloud/survey.sh}
+  prefix: {file: nextcloud/prefix.sh}
+  storage: {file: nextcloud/storage.sh}
+  places: {file: nextcloud/places.php}
+  inventory: {file: nextcloud/inventory.php}
+  reconcile: {file: nextcloud/reconcile.php}
   installation: {file: lib/installation.sh}
   rehearsal: {file: nextcloud/rehearsal.sh}
   config: {file: nextcloud/config.php}

@@ -85,6 +85,7 @@ class NextcloudScriptsTest {
     @Test
     void aDatabaseThatCannotBeDumpedIsFoundOutBeforeAnythingStops() throws IOException, InterruptedException {
         String title = "the database can be dumped";
+        cloud.program("mysql", "cat >/dev/null");
         cloud.program("mysqldump", "exit 0");
         assertThat(cloud.run(Phase.CHECK, title).asWanted()).isTrue();
         cloud.program("mysqldump", "exit 2");

@@ -24,6 +24,12 @@ fi
 
 fail() { printf 'error: %s\n' "$*"; exit 1; }
 
+case $command-$type in
+  *-sqlite) ;; # the file is restored as a whole, with the data directory
+  restore-*) table_prefix=$(sh "$ROTA_PREFIX" "$restored/config" "$ROTA_CONFIG") ;;
+  *) table_prefix=$(sh "$ROTA_PREFIX" "$ROTA_CONFIG") ;;
+esac || exit 1
+
 restore_files() {
   # The last is the data directory. Any directory above the installation may be a web root.
   for directory; do replace_private=$(readlink -m "$directory"); done

@@ -1,10 +1,10 @@
 # shellcheck shell=sh
 # Refusals and warnings for a plan: sh survey PHP ROOT URL PROBE WEB-CONFIG WEB-SCRIPT WEB DATA
-#   FACTS-SCRIPT CONFIG-SCRIPT KIND DATABASE SECRET INSTALLATION-SCRIPT ARGUMENT...
+#   FACTS-SCRIPT CONFIG-SCRIPT KIND DATABASE SECRET STORAGE-SCRIPT PLACES-SCRIPT INVENTORY-SCRIPT INSTALLATION-SCRIPT ARGUMENT...
 php=$1 root=$2 url=$3 probe=$4 web_config=$5 web_script=$6 web=$7 data=$8
 shift 8
-facts_script=$1 config_script=$2 kind=$3 database=$4 secret=$5
-shift 5
+facts_script=$1 config_script=$2 kind=$3 database=$4 secret=$5 storage_script=$6 places=$7 inventory=$8
+shift 8
 
 # The web server in front of PHP, by the header Server. Another proxy may have added its own.
 # shellcheck disable=SC2016 # PHP code
@@ -39,6 +39,7 @@ else
   sh "$web_script" survey "$web" && "$php" "$web_config" survey "$root" || exit 1
 fi
 sh "$facts_script" "$php" "$root" "$config_script" "$web" "$kind" "$database" "$secret"
+sh "$storage_script" inventory "$php" "$root" "$data" "$kind" "$database" "$secret" "$places" "$inventory"
 # Only the shipped .htaccess sets this header for a static file.
 # shellcheck disable=SC2016 # PHP code
 "$php" -d allow_url_fopen=1 -r '$http = ["header" => "Host: " . (getenv("ROTA_HOST") ?: "localhost"), "follow_location" => 0, "timeout" => 4];
