@@ -199,7 +199,7 @@ class ComposeHabitsIT {
                 join_all board; app example/board 2
                 """);
         String before = sh("cd /srv/board; containers");
-        assertThat(site.rota("upgrade board" + YES, ENDED_BADLY)).contains("/var/lib/board/board.db");
+        assertThat(site.rota("upgrade board" + YES, REFUSED)).contains("board would lose /var/lib/board");
         assertThat(sh("cd /srv/board; containers")).isEqualTo(before);
 
         sh("set_parameter board skip /var/lib/board/board.db");
@@ -208,13 +208,13 @@ class ComposeHabitsIT {
     }
 
     @Test
-    void aMountInTheOperatorsHomeAndAnImageThatInstallsOnlyOnce() throws IOException, InterruptedException {
+    void aMountInTheOperatorsHome() throws IOException, InterruptedException {
         sh("""
-                app library/matomo 1 volume=/var/www/html; mkdir -p /home/ops
-                HOME=/home/ops start stats <<< 'services: {stats: {image: matomo, volumes: ["~/stats:/data"]}}'
-                join_all stats; app library/matomo 2 volume=/var/www/html
+                app example/stats 1; mkdir -p /home/ops
+                HOME=/home/ops start stats <<< 'services: {stats: {image: example/stats, volumes: ["~/stats:/data"]}}'
+                join_all stats; app example/stats 2
                 """);
-        assertThat(site.rota("upgrade stats" + YES, DONE)).contains("own updater");
+        site.rota("upgrade stats" + YES, DONE);
         sh("cd /srv/stats; docker compose --progress quiet down");
         site.rota("rollback stats --accept-loss --yes", DONE);
         assertThat(

@@ -106,6 +106,16 @@ final class ComposeSite implements AutoCloseable {
                 image);
     }
 
+    /** Makes a package of npm with its dependencies available as {@code /shared/NAME}. It is cached, and none of its scripts is run. */
+    void shareFromNpm(String name, String version) throws IOException, InterruptedException {
+        onMachine("""
+                exec 9> "$1.lock"; flock 9
+                package=${1##*/npm-}
+                [ -e "$1/.complete" ] || { npm install --prefix "$1" --ignore-scripts --no-audit --no-fund "$package"; touch "$1/.complete"; }
+                cp -al "$1" "$0/${package%@*}" || cp -aT "$1" "$0/${package%@*}"
+                """, site.cache().resolve("npm-" + name + "@" + version).toString());
+    }
+
     /** Copies a file or a directory to {@code /shared}. */
     void share(Path path) throws IOException, InterruptedException {
         onMachine("cp -RL \"$1\" \"$0/\"", path.toString());

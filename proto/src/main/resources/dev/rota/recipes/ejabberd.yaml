@@ -92,6 +92,7 @@ parameters:
   reloads: {default: "${records}/reloads", about: "Where module files that a reload replaces are kept; ejabberd must be able to read it."}
   # Optional.
   compose: {default: "", about: "The Compose service, as PROJECT/SERVICE; the paths are then those in its container."}
+  skip: {default: "", about: "Under Compose: paths outside the mounts that a new container may lose, separated by spaces."}
   root: {default: /opt/ejabberd, about: "Layout tree: directory of the releases; ${root}/current points to the running one."}
   api: {default: "", about: "Base address of mod_http_api, if it must answer before a node returns to service."}
   c2s: {default: "", about: "An address (host:port) that must accept connections for the node to be healthy."}
@@ -112,7 +113,7 @@ secrets:
   - {file: "${state.dir}/private/sql-passwords"}
   - {file: "${state.dir}/private/environment", each: '^EJABBERD_MACRO_\w*(?:PASS|SECRET|TOKEN)\w*=(?<value>.+)$'}
   - {file: "${secrets_file}", each: '^[ \t]*\w*(?:password|secret): *(["'']?)(?<value>.+?)\1(?: +#.*| *)$'}
-compose: {images: '(^|/)(ejabberd|ejabberd/ecs)$'}
+compose: {images: '(^|/)(ejabberd|ejabberd/ecs)$', skip: "${skip}"}
 environment:
   ROTA_WORK: "${state.dir}"
   ROTA_STATE: "${state.dir}/private"

@@ -46,6 +46,7 @@ parameters:
   key: {default: "", about: File of the client certificate's key.}
   # Optional.
   compose: {default: "", about: "The Compose service, as PROJECT/SERVICE."}
+  skip: {default: "", about: "Under Compose: paths outside the mounts that a new container may lose, separated by spaces."}
   credentials: {secret: false, default: "", about: "File with the line USER:PASSWORD, if etcd's authentication is enabled."}
   test_key: {default: "", about: "A prefix below which the smoke test may write one key for each node."}
   root: {default: /opt/etcd, about: "Layouts tree and binary: directory of the releases; ${root}/current points to the running one."}
@@ -54,7 +55,7 @@ parameters:
   log: {default: "", about: "Without a unit: the file for the output of the command."}
 secrets:
   - {file: "${credentials}", each: ':(?<value>.+)$'}
-compose: {images: '(^|/)etcd$'}
+compose: {images: '(^|/)etcd$', skip: "${skip}"}
 environment:
   ROTA_STATE: "${state.dir}"
   ROTA_LAYOUT: "${layout}"

@@ -40,6 +40,7 @@ parameters:
   erlang_node: {default: "rabbit@${node.name}", about: The node's Erlang name.}
   # Optional.
   compose: {default: "", about: "The Compose service, as PROJECT/SERVICE."}
+  skip: {default: "", about: "Under Compose: paths outside the mounts that a new container may lose, separated by spaces."}
   root: {default: /opt/rabbitmq, about: "Layout tree: directory of the releases; ${root}/current points to the running one."}
   command: {default: "", about: "Without a unit: a program that runs rabbitmq-server in the foreground."}
   pid: {default: "", about: "Without a unit: RabbitMQ's own pid file."}
@@ -48,7 +49,7 @@ secrets:
   - {file: "${state.dir}/cookie"}
   - {file: "${state.dir}/environment", each: '^RABBITMQ_\w*(?:COOKIE|PASS|PASSWORD)=(?<value>.+)$'}
   - {file: "${state.dir}/environment", each: '-setcookie +(?<value>\S+)'}
-compose: {images: '(^|/)rabbitmq$'}
+compose: {images: '(^|/)rabbitmq$', skip: "${skip}"}
 environment:
   ROTA_STATE: "${state.dir}"
   ROTA_LAYOUT: "${layout}"

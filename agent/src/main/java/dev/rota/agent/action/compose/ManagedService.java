@@ -13,10 +13,13 @@ import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.ComposeTool;
 import dev.rota.agent.action.compose.host.Docker;
 import dev.rota.agent.action.compose.host.HostFiles;
+import dev.rota.agent.action.compose.host.InstalledCopy;
 import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.host.ProjectFiles;
 import dev.rota.agent.action.compose.host.ServiceRecords;
+import dev.rota.agent.action.compose.layer.LayerContext;
+import dev.rota.agent.action.compose.layer.LayerGuard;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.model.Image;
@@ -28,6 +31,7 @@ import dev.rota.agent.action.compose.rule.HomeDirectory;
 import dev.rota.agent.action.compose.rule.HostMentions;
 import dev.rota.agent.action.compose.rule.ImageGroups;
 import dev.rota.agent.action.compose.rule.ImageSafety;
+import dev.rota.agent.action.compose.rule.InstalledOnce;
 import dev.rota.agent.action.compose.rule.MountRules;
 import dev.rota.agent.action.compose.rule.ProjectGraph;
 import dev.rota.agent.secret.KnownSecrets;
@@ -106,6 +110,18 @@ final class ManagedService {
             barrier = new ClientBarrier(table, programs, records, printer, this::containers);
         }
         return barrier;
+    }
+
+    LayerGuard layers() {
+        return new LayerGuard(new LayerContext(
+                programs, records, printer, files().directory(), settings.skipped(), this::containers, this::mounts));
+    }
+
+    /** Empty if the service runs the code of its image. */
+    Optional<InstalledCopy> installedCopy() {
+        return newest(name())
+                .flatMap(container -> InstalledOnce.of(container.reference())
+                        .flatMap(application -> InstalledCopy.find(application, mounts(List.of(container)))));
     }
 
     /** The service's running containers, and those that were started with it. */
@@ -330,15 +346,31 @@ final class ManagedService {
         for (Container owner :
                 owners.stream().sorted(Comparator.comparing(Container::service)).toList()) {
             for (Container.Attachment mount : owner.mounts()) {
-                if (!ImageSafety.isListable(mount.path() + mount.source())) {
+                if (!ImageSafety.isListable(mount.path() + mount.source() + mount.subpath())) {
                     throw refused(
                             "the mount \"" + mount.path() + "\" of the container " + owner.name()
                                     + " has a vertical bar or a control character in its path; use an image or a mount without it");
                 }
-                mounts.add(HostMount.of(owner.service(), mount, volumes));
+                HostMount found = HostMount.of(owner.service(), mount, volumes);
+                requireInVolume(found, mount.subpath());
+                mounts.add(found);
             }
         }
         return mounts;
+    }
+
+    /** A container that has the whole volume can put a link in place of a subpath. */
+    private static void requireInVolume(HostMount mount, String subpath) {
+        if (subpath.isEmpty()) {
+            return;
+        }
+        Path volume = mount.source().normalize();
+        for (Path name : Path.of(subpath).normalize()) {
+            volume = name.toString().isEmpty() ? volume : volume.resolveSibling("");
+        }
+        if (!HostFiles.real(mount.source()).startsWith(HostFiles.real(volume))) {
+            throw refused("the subpath of " + mount.name() + " is a link that leaves its volume");
+        }
     }
 
     /** A failure that quotes the container's log, because a rollback removes the container, and its log with it. */

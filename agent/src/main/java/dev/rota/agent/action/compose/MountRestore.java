@@ -191,7 +191,8 @@ final class MountRestore {
             // The backup has a directory that several services mount under the name of one of them.
             Optional<HostMount> saved = named(backedUp, mount)
                     .or(() -> backedUp.stream()
-                            .filter(other -> other.source().equals(mount.source()))
+                            .filter(other ->
+                                    other.source().equals(mount.source()) || MountRules.isSubpath(other, mount))
                             .findFirst());
             if (writers.containsKey(mount.name())) {
                 note(
@@ -206,7 +207,7 @@ final class MountRestore {
                 shell(
                         untouched,
                         "replace_path",
-                        unpacked.resolve(saved.get().entry()).toString(),
+                        contentOf(mount, saved.get(), unpacked).toString(),
                         mount.source().toString());
             }
         }
@@ -216,6 +217,19 @@ final class MountRestore {
                 .filter(isOutside)
                 .filter(before -> HostFiles.hasData(HostFiles.real(unpacked.resolve(before.entry()))))
                 .forEach(before -> note(before, ", because it does not belong to the application now"));
+    }
+
+    private static Path contentOf(HostMount mount, HostMount saved, Path unpacked) {
+        Path entry = unpacked.resolve(saved.entry());
+        if (!MountRules.isSubpath(saved, mount)) {
+            return entry;
+        }
+        Path part = HostFiles.real(entry.resolve(saved.source().relativize(mount.source())));
+        if (!part.startsWith(HostFiles.real(entry)) || !Files.exists(part)) {
+            throw refused("the backup of " + saved.name() + " lacks the subpath that is mounted at " + mount.path()
+                    + "; add that to skip to roll back without it");
+        }
+        return part;
     }
 
     private void note(HostMount mount, String reason) {

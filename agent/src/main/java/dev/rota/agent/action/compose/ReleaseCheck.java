@@ -9,10 +9,8 @@ import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.model.Image;
 import dev.rota.agent.action.compose.model.ProjectConfig;
-import dev.rota.agent.action.compose.rule.ContainerLayer;
 import dev.rota.agent.action.compose.rule.ImageGroups;
 import dev.rota.agent.action.compose.rule.ServiceKind;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +32,14 @@ record ReleaseCheck(ManagedService service) {
             provideHookImages(service.config(), service.stopped());
         }
         if (ReleaseStore.key(version).equals(ReleaseStore.key(previous))) {
+            if (!returns) {
+                service.layers().requireNoData(outdated());
+            }
             return;
         }
+        service.installedCopy().filter(any -> !returns).ifPresent(copy -> {
+            throw refused(copy.application().objection());
+        });
         ReleaseStore store = new ReleaseStore(service);
         ReleaseStore.Release release = store.obtain(version);
         if (service.settings().productImages().isEmpty()) {
@@ -55,14 +59,24 @@ record ReleaseCheck(ManagedService service) {
             requireSameMajors(release, companions);
             if (service.settings().data().mountsAreData()) {
                 requireKeptVolumes(release, companions, saved);
-                requireDatabasesInMounts(union(service.moving(), edits.affected()));
             }
+            service.layers().requireNoData(service.containers(union(service.moving(), edits.affected())));
             new ServiceHealth(service)
                     .broken(service.stopped()).stream().findFirst().ifPresent(problem -> {
                         throw refused(problem);
                     });
         }
         new ReleaseInstaller(service).prepare(release, edits);
+    }
+
+    /** The containers that even a restart replaces, because their tag leads to another image now. */
+    private List<Container> outdated() {
+        return service.containers(service.moving()).stream()
+                .filter(container -> service.docker()
+                        .imageId(service.config().image(container.service()))
+                        .filter(id -> !id.equals(container.imageId()))
+                        .isPresent())
+                .toList();
     }
 
     /** No container keeps the image of a {@code pre_start} hook from being pruned, and a start pulls nothing. */
@@ -135,20 +149,6 @@ record ReleaseCheck(ManagedService service) {
                 throw refused("the new image of " + mount.owner() + " has no volume at " + mount.path()
                         + ", and would lose the data there; move it to a named volume, or add " + mount.path()
                         + " to skip");
-            }
-        }
-    }
-
-    /** No backup has a database that lies in the container itself, and the new container would start without it. */
-    private void requireDatabasesInMounts(Set<String> replaced) {
-        for (Container container : service.containers(replaced)) {
-            for (String file : ContainerLayer.databases(service.docker().diff(container))) {
-                String directory = file.substring(0, Math.max(1, file.lastIndexOf('/')));
-                if (service.settings().skipped().stream().noneMatch(Path.of(file)::startsWith)) {
-                    throw refused(container.service() + " keeps the database " + file
-                            + " outside its mounts, and a new container would lose it; copy " + directory
-                            + " out with 'docker cp' and mount it, or add " + file + " to skip");
-                }
             }
         }
     }

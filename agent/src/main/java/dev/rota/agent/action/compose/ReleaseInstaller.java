@@ -10,6 +10,7 @@ import static dev.rota.agent.action.compose.rule.ServiceSets.union;
 
 import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.host.ServiceRecords;
+import dev.rota.agent.action.compose.layer.LayerGuard;
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.contract.Digest;
 import java.nio.charset.StandardCharsets;
@@ -93,10 +94,21 @@ final class ReleaseInstaller {
         } else {
             records.store(UNMIGRATED, List.of(version));
         }
+        LayerGuard layers = service.layers();
         if (service.settings().closes() && !service.settings().returns()) {
             service.barrier().close();
         } else {
+            if (service.barrier().hasHeld()) {
+                layers.noteUnserved(service.containers(service.moving()));
+            }
             service.barrier().open();
+        }
+        // Behind the barrier, so that a refusal is rolled back like any failure that no client has seen.
+        if (!service.settings().returns()) {
+            layers.requireNoDataInStopped(service.containers(union(service.moving(), edits.affected())).stream()
+                    .filter(container ->
+                            !container.imageId().equals(release.image().id()))
+                    .toList());
         }
         tagImages(release, edits.images());
         edits.contents().forEach((file, text) -> {

@@ -51,7 +51,10 @@ final class ReleaseStaging {
     private String adopt(String version) {
         Container container = service.container(service.name());
         Optional<ReleaseStore.Release> known = store.ofImage(container.imageId());
-        if (known.isPresent()) {
+        // An installed copy changes its version under the same image.
+        boolean isNewVersion =
+                store.find(version).isEmpty() && service.installedCopy().isPresent();
+        if (known.isPresent() && !isNewVersion) {
             return store.obtain(known.get().version()).version();
         }
         Image image = docker.image(container.imageId())

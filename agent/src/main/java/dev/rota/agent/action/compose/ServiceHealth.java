@@ -15,6 +15,7 @@ import static dev.rota.agent.action.compose.rule.ServiceSets.union;
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.PortProbe;
 import dev.rota.agent.action.compose.host.ServiceRecords;
+import dev.rota.agent.action.compose.layer.ServingTimes;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.rule.ServiceKind;
 import java.net.URI;
@@ -178,6 +179,7 @@ record ServiceHealth(ManagedService service) {
                             service.records().lines(STARTED), union(records.lines(LISTENERS), Set.of(service.name()))))
                     .forEach(this::requireSettled);
         }
+        new ServingTimes(records).note(service.containers());
     }
 
     /** One port is enough, because another may have answered every path. */

@@ -5,6 +5,7 @@ import static dev.rota.agent.action.compose.host.ComposeFailure.refused;
 import static dev.rota.agent.action.compose.rule.ServiceSets.except;
 import static dev.rota.agent.action.compose.rule.ServiceSets.only;
 
+import dev.rota.agent.action.compose.host.InstalledCopy;
 import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.rule.ImageGroups;
@@ -21,7 +22,7 @@ record ServiceQueries(ManagedService service) {
 
     private static final String LABELS = "org.opencontainers.image.";
 
-    /** The version of the running container: as recorded, or else as the operator or the agent has named it, or else from its tag or its label. */
+    /** The version of the running container: that of its installed copy, or else as recorded, or else as the operator or the agent has named it, or else from its tag or its label. */
     void printVersion(String given) {
         Container container = service.active(Set.of(service.name())).stream()
                 .findFirst()
@@ -29,6 +30,11 @@ record ServiceQueries(ManagedService service) {
         if (container.state().status() != Container.Status.RUNNING) {
             throw failed("the container of " + service.settings() + " is "
                     + container.state().status().label());
+        }
+        Optional<InstalledCopy> copy = service.installedCopy();
+        if (copy.isPresent()) {
+            service.printer().pair("version", copy.get().version());
+            return;
         }
         Stream<String> stated = Stream.concat(
                 new ReleaseStore(service).ofImage(container.imageId()).map(ReleaseStore.Release::version).stream(),

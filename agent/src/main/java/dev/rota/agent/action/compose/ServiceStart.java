@@ -91,7 +91,8 @@ record ServiceStart(ManagedService service) {
     /** The files must still lead to the release's images. */
     private void requireImagesOf(String version) {
         ReleaseStore store = new ReleaseStore(service);
-        if (store.find(version).isEmpty()) {
+        // The version of an installed copy names no image.
+        if (store.find(version).isEmpty() || service.installedCopy().isPresent()) {
             return;
         }
         List<PinnedImage> images = new ArrayList<>(List.of(store.obtain(version).image()));
@@ -163,6 +164,12 @@ record ServiceStart(ManagedService service) {
                 || service.wouldRecreate(services, true)
                         .filter(services::containsAll)
                         .isPresent();
+        service.layers()
+                .keepFiles(
+                        service.containers(services),
+                        () -> service.wouldRecreate(services, withDependencies)
+                                .map(Set::copyOf)
+                                .orElse(services));
         Programs.Answer created = service.change(services, ComposeTool.create(services, withDependencies));
         if (!created.succeeded()) {
             throw failed("Compose cannot create the containers of " + String.join(", ", services) + ": "

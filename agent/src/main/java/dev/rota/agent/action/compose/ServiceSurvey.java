@@ -5,13 +5,13 @@ import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.host.Printer;
+import dev.rota.agent.action.compose.layer.LayerGuard;
 import dev.rota.agent.action.compose.model.HostMount;
-import dev.rota.agent.action.compose.rule.ContainerLayer;
-import dev.rota.agent.action.compose.rule.InstalledOnce;
 import dev.rota.agent.action.compose.rule.MountRules;
 import dev.rota.agent.action.compose.rule.Neighbours;
 import dev.rota.agent.action.compose.rule.ServiceKind;
 import dev.rota.contract.Text;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -34,6 +34,7 @@ final class ServiceSurvey {
             Pattern.compile("/docker-entrypoint-initdb\\.d|(/etc|/run|/var/run)(/.*)?|.*backup.*");
     private static final long SMALL_BYTES = 64 << 20;
     private static final Duration MEASURING = Duration.ofSeconds(3);
+    private static final Duration EXAMINING = Duration.ofSeconds(5);
 
     private final ManagedService service;
     private final Printer printer;
@@ -78,7 +79,7 @@ final class ServiceSurvey {
             service.settings().skipped().stream()
                     .filter(path -> MountRules.onHost(mounts.all(), path).stream()
                             .noneMatch(found -> Files.exists(found, LinkOption.NOFOLLOW_LINKS)))
-                    .filter(path -> !coversDatabaseInContainer(path))
+                    .filter(path -> !LayerGuard.exists(service.containers(service.moving()), path))
                     .forEach(path -> warn("skip names " + path
                             + ", which is not a mount of the service and does not exist in one; check its spelling"));
         }
@@ -88,12 +89,32 @@ final class ServiceSurvey {
         if (mountsAreData) {
             describeData();
         }
+        describeReplacement();
     }
 
-    private boolean coversDatabaseInContainer(String skipped) {
-        return service.containers(service.moving()).stream()
-                .flatMap(container -> ContainerLayer.databases(service.docker().diff(container)).stream())
-                .anyMatch(file -> Path.of(file).startsWith(skipped));
+    /** What forbids only an upgrade. A rollback and a restart must remain possible. */
+    private void describeReplacement() {
+        LayerGuard layers = service.layers();
+        layers.kept()
+                .forEach(
+                        directory -> warn(
+                                directory
+                                        + " has the files that a replaced container had outside its mounts; take what you need, and delete it"));
+        try {
+            service.installedCopy()
+                    .map(copy -> copy.application().objection())
+                    .or(() -> layers.objection(
+                            service.containers(service.moving()),
+                            service.programs().within(EXAMINING)))
+                    .ifPresent(why -> printer.pair("cannot_install", why));
+        } catch (ComposeFailure | UncheckedIOException failure) {
+            if (failure instanceof ComposeFailure own && own.kind() == ComposeFailure.Kind.INTERRUPTED) {
+                throw own;
+            }
+            // The check has an hour for it, and refuses without an answer.
+            warn(
+                    "it is not known yet whether the service has data outside its mounts; an upgrade checks that before the stop");
+        }
     }
 
     private void describeMounts() {
@@ -157,11 +178,11 @@ final class ServiceSurvey {
                         mount -> warn(
                                 mount.path() + " of the database " + mount.owner()
                                         + " is an anonymous volume, which 'docker compose down' loses; move its data to a named volume"));
-        service.newest(service.name()).flatMap(InstalledOnce::warning).ifPresent(this::warn);
         service.application()
                 .coTenants()
                 .forEach(other -> uncovered(
-                        "the application " + other, "it uses the same database, so it stops too, and a rollback would rewind its data"));
+                        "the application " + other,
+                        "it uses the same database, so it stops too, and a rollback would rewind its data"));
         if (!new ServiceHealth(service).isWatched()) {
             warn(
                     "the service has no health check, open port or parameter url, so Rota sees only whether its container runs");

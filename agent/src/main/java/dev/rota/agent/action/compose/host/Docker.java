@@ -8,6 +8,7 @@ import dev.rota.agent.action.compose.model.Image;
 import dev.rota.agent.action.compose.model.JsonFields;
 import dev.rota.agent.action.compose.model.Network;
 import dev.rota.agent.action.compose.model.Volume;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -177,11 +178,28 @@ public final class Docker {
         }
     }
 
-    /** The first megabyte of a container's changes to its image, one path a line. Empty if Docker cannot list them. */
-    public List<String> diff(Container container) {
+    /** Writes all of a container's changes to its image into a file. */
+    public void diff(Container container, Path file) {
         Programs.Answer diff =
-                programs.run(List.of("docker", "diff", container.id()), Map.of(), Optional.empty(), true);
-        return diff.succeeded() ? diff.text().lines().toList() : List.of();
+                programs.run(List.of("sh", "-c", "docker diff \"$0\" >\"$1\"", container.id(), file.toString()));
+        if (!diff.succeeded()) {
+            throw ComposeFailure.failed("'docker diff " + container.name() + "' has failed: " + diff.lastLine());
+        }
+    }
+
+    /** Copies a path of a container into a directory, with its owners and times. Without {@code withContent}, a directory arrives empty. */
+    public void copyOut(Container container, Path path, boolean withContent, Path directory) {
+        Programs.Answer copied = programs.run(List.of(
+                "sh",
+                "-c",
+                "docker cp \"$0\" - | tar -xpf - --numeric-owner -C \"$1\" "
+                        + (withContent ? "" : "--no-recursion --occurrence --no-unquote -- \"${0##*/}\""),
+                container.id() + ":" + path,
+                directory.toString()));
+        if (!copied.succeeded()) {
+            throw ComposeFailure.failed("cannot copy " + path + " from " + container.name() + ": "
+                    + copied.text().lines().findFirst().orElse(""));
+        }
     }
 
     /** The last lines of a container's log. */

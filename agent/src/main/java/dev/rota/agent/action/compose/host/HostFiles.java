@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ public final class HostFiles {
     private static final Pattern DATABASE = Pattern.compile("(?!(?i:thumbs\\.db)).*\\.(db|sqlite3?)");
     private static final long LARGEST_CONFIGURATION = 256 * 1024;
     private static final int LARGEST_SECRET = 16 * 1024;
+    private static final int BEGINNING = 16 * 1024;
     private static final int MOST_ENTRIES = 2000;
 
     private HostFiles() {}
@@ -86,7 +88,21 @@ public final class HostFiles {
                 });
     }
 
-    private static Stream<Path> regularFiles(Path source, int depth) {
+    /** The beginning of a regular file in a mount; empty if there is none, or a link leads out of the mount. */
+    public static Optional<String> beginning(Path source, Path file) {
+        Path real = real(file);
+        if (!real.startsWith(real(source)) || !Files.isRegularFile(real, LinkOption.NOFOLLOW_LINKS)) {
+            return Optional.empty();
+        }
+        return ServiceRecords.unchecked(() -> {
+            try (InputStream in = Files.newInputStream(real, LinkOption.NOFOLLOW_LINKS)) {
+                return Optional.of(new String(in.readNBytes(BEGINNING), StandardCharsets.ISO_8859_1));
+            }
+        });
+    }
+
+    /** Those among the first entries, down to this depth. */
+    public static Stream<Path> regularFiles(Path source, int depth) {
         return Stream.concat(Stream.of(source), nearTheTop(source, depth, MOST_ENTRIES).stream())
                 .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS));
     }

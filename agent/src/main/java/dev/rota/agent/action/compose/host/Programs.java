@@ -43,6 +43,18 @@ public final class Programs {
         return new Programs(System.getenv(), Deadline.in(UNLIMITED, Clock.systemUTC()), true);
     }
 
+    /** The same with an earlier deadline. */
+    public Programs within(Duration limit) {
+        return new Programs(environment, Deadline.in(deadline.remaining(limit), deadline.clock()), ownProcess);
+    }
+
+    /** For long work that runs no program. */
+    public void requireTime(String work) {
+        if (deadline.passed()) {
+            throw new ComposeFailure(ComposeFailure.Kind.TIMED_OUT, work + " timed out");
+        }
+    }
+
     /** Does the work, and runs a program if it times out. That program outlives this process, which is killed shortly afterwards. */
     public int onTimeOut(List<String> cleanUp, IntSupplier work) {
         Runnable detached = () -> new Programs(environment, Deadline.in(CLEAN_UP, Clock.systemUTC()))
@@ -126,9 +138,7 @@ public final class Programs {
 
     /** Sleeps between two inspections of the containers. */
     public void pause(Duration time) {
-        if (deadline.passed()) {
-            throw new ComposeFailure(ComposeFailure.Kind.TIMED_OUT, "the wait for a container timed out");
-        }
+        requireTime("the wait for a container");
         try {
             deadline.pause(time);
         } catch (InterruptedException e) {

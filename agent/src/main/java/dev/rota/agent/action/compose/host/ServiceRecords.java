@@ -69,6 +69,15 @@ public record ServiceRecords(Path directory) {
     /** A directory with the restart policy of each service for which Rota has cleared it. */
     public static final String FENCED = "fenced";
 
+    /** CONTAINER STARTED SERVING: when a run of a container began, and when it was first seen to serve. */
+    public static final String SERVING = "serving";
+
+    /** A directory with the real mount points of each service's container, after a line that identifies its image and mounts. */
+    public static final String MOUNT_POINTS = "mount-points";
+
+    /** CONTAINER STARTED for the stopped containers that have no data outside their mounts. With a third word, no client has reached it. */
+    public static final String SECURED = "secured";
+
     public Path path(String name) {
         return directory.resolve(name);
     }

@@ -69,10 +69,11 @@ public record Container(
         }
     }
 
-    public record State(Status status, Health health, int pid, int exitCode, int restarts, String startedAt) {}
+    public record State(
+            Status status, Health health, int pid, int exitCode, int restarts, String startedAt, String finishedAt) {}
 
-    /** A bind mount, or a volume if {@code volume} is not empty. */
-    public record Attachment(String path, String source, String volume, boolean writable) {
+    /** A bind mount, or a volume if {@code volume} is not empty. {@code source} is the whole volume, also if only its {@code subpath} is mounted. */
+    public record Attachment(String path, String source, String volume, String subpath, boolean writable) {
         public boolean isAnonymous() {
             return volume.matches("[0-9a-f]{64}");
         }
@@ -97,7 +98,7 @@ public record Container(
                 state(json),
                 restartPolicy(host.at("RestartPolicy")),
                 tcpPorts(config.at("ExposedPorts")),
-                mounts(json.at("Mounts")),
+                mounts(json.at("Mounts"), host.at("Mounts")),
                 networks(json.at("NetworkSettings", "Networks"), name),
                 host.at("NetworkMode").text().equals("host"),
                 Stream.of("NetworkMode", "PidMode", "IpcMode")
@@ -125,7 +126,8 @@ public record Container(
                 state.at("Pid").number(),
                 state.at("ExitCode").number(),
                 json.at("RestartCount").number(),
-                state.at("StartedAt").text());
+                state.at("StartedAt").text(),
+                state.at("FinishedAt").text());
     }
 
     private static String restartPolicy(JsonFields policy) {
@@ -142,7 +144,7 @@ public record Container(
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static List<Attachment> mounts(JsonFields mounts) {
+    private static List<Attachment> mounts(JsonFields mounts, JsonFields specifications) {
         return mounts.items().stream()
                 .filter(mount ->
                         Set.of("bind", "volume").contains(mount.at("Type").text()))
@@ -150,8 +152,23 @@ public record Container(
                         mount.at("Destination").text(),
                         mount.at("Source").text(),
                         mount.at("Name").text(),
+                        subpath(mount.at("Destination").text(), specifications),
                         mount.at("RW").isTrue()))
                 .sorted(Comparator.comparing(Attachment::path))
+                .toList();
+    }
+
+    private static String subpath(String destination, JsonFields specifications) {
+        return specifications.items().stream()
+                .filter(mount -> names(mount.at("Target").text()).equals(names(destination)))
+                .map(mount -> mount.at("VolumeOptions", "Subpath").text())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static List<String> names(String path) {
+        return Stream.of(path.split("/", -1))
+                .filter(name -> !name.isEmpty() && !name.equals("."))
                 .toList();
     }
 
@@ -170,6 +187,11 @@ public record Container(
                             names));
         });
         return endpoints;
+    }
+
+    /** As {@code docker ps} shows it. */
+    public String shortId() {
+        return id.substring(0, Math.min(id.length(), 12));
     }
 
     /** Empty unless it is a container of a Compose service. */

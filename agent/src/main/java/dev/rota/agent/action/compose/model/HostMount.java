@@ -38,7 +38,7 @@ public record HostMount(String owner, String path, Path source, boolean writable
             kind = volume.boundDirectory().isPresent() ? Kind.VOLUME : Kind.REMOTE;
             source = volume.boundDirectory().orElse(source);
         }
-        return new HostMount(owner, mount.path(), Path.of(source), mount.writable(), kind);
+        return new HostMount(owner, mount.path(), Path.of(source, mount.subpath()), mount.writable(), kind);
     }
 
     /** As plans and messages name it. */

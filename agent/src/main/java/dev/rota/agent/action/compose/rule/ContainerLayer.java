@@ -1,28 +1,79 @@
 package dev.rota.agent.action.compose.rule;
 
-import java.util.List;
+import dev.rota.agent.action.compose.model.LayerFile;
+import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** What a container has written outside its mounts. A new container starts without it. */
-public final class ContainerLayer {
-    /** A line of {@code docker diff}. The container chooses its file names, so only plain ones are ever quoted. */
-    private static final Pattern ADDED_DATABASE =
-            Pattern.compile("A (/[\\w.@+-]+)*/([\\w.@+-]+\\.(db|sqlite3?)|PG_VERSION|ibdata1)");
+/** Tells an application's data from the other files that a container has outside its mounts. A new container starts without all of them. */
+public record ContainerLayer(StartUps startUps, EmptyMounts emptyMounts) {
+    /** Everything in these is dispensable: they have temporary files, caches and logs, or belong to the image's system. */
+    private static final Pattern DISPENSABLE_DIRECTORY = Pattern.compile("(?is)(?:(/var)?/(run|lock)|/dev"
+            + "|/var/lib/(apt|dpkg|rpm|dnf|ucf|logrotate|syslog-ng|nginx|php|systemd|sudo)"
+            + "|.*/(\\.?(te?mp|logs?|pids)|([^/]*[._-])?(ca|py)?caches?_*|\\.npm|\\.pki|geoip))(/.*)?");
 
-    /** Temporary files, caches, and the databases of package managers, TLS libraries and mail servers' lookup tables. */
-    private static final Pattern DISPENSABLE = Pattern.compile(
-            "(?i)(/var)?/(tmp|run)/.*|/(etc|usr/(share|lib))/.*|/var/(spool|lib/(rpm|dnf|apt|dpkg|postfix))/.*|.*(cache|geoip|\\.pki/|/thumbs\\.db).*");
+    /** A log that is named by a number is a database's journal. */
+    private static final Pattern DISPENSABLE_FILE =
+            Pattern.compile("(?is).*/(?:(?!\\d+\\.log)[^/]*[._]log([.-][\\d._-]+)?(\\.gz)?"
+                    + "|[^/]*\\.(pid|lock|sock|pyc|mmdb)|[^/]*-shm|\\.[^/]*(_history|hst|-hsts)|\\.viminfo|thumbs\\.db"
+                    + "|nohup\\.out|core\\.\\d+|erl_crash\\.dump|celerybeat-schedule[^/]*)");
 
-    private ContainerLayer() {}
+    private static final Pattern DATABASE = Pattern.compile("(?s).*/([^/]+\\.(db|sqlite3?)|PG_VERSION|ibdata1)");
 
-    /** The files of databases among these changes. */
-    public static List<String> databases(List<String> diff) {
-        return diff.stream()
-                .filter(line ->
-                        line.length() < 1000 && ADDED_DATABASE.matcher(line).matches())
-                .map(line -> line.substring(2))
-                .filter(path -> !DISPENSABLE.matcher(path).matches())
-                .sorted()
-                .toList();
+    /** Entrypoints build the lookup tables of mail servers and libraries there, under the names of databases. */
+    private static final Pattern SYSTEM = Pattern.compile("(?s)/(etc|usr/(share|lib)|var/(spool|lib/postfix))/.*");
+
+    private static final Pattern DATA_DIRECTORY = Pattern.compile(
+            "(?is)(/config|(/[^/]+){0,3}/([^/]*[._-])?(data(store|base)?|db|storage|uploads?|appendonlydir))/.*");
+
+    /** How many of the container's writable directories have no file. An empty one may be misspelt. */
+    public enum EmptyMounts {
+        NONE,
+        SOME,
+        ALL
+    }
+
+    public enum Verdict {
+        /** It is empty, or its content is the image's. */
+        DISPENSABLE,
+        /** It was written during a start, so a new container presumably writes it again. */
+        GENERATED,
+        DATA
+    }
+
+    /** Whether the path alone says so. */
+    public static boolean isDispensable(Path path) {
+        String text = path.toString();
+        return DISPENSABLE_DIRECTORY.matcher(text).matches()
+                || DISPENSABLE_FILE.matcher(text).matches();
+    }
+
+    /** For a file whose path is not {@linkplain #isDispensable dispensable}. */
+    public Verdict judge(LayerFile file) {
+        if (file.size() == 0) {
+            return Verdict.DISPENSABLE;
+        }
+        if (startUps.precedes(file.modified())) {
+            // An entrypoint has copied it or changed its owner, or a client has brought it with its original time.
+            boolean arrivedLater = !startUps.precedes(file.changed()) && !startUps.contains(file.changed());
+            return arrivedLater ? Verdict.DATA : file.added() ? Verdict.GENERATED : Verdict.DISPENSABLE;
+        }
+        // A start also writes to the data that it finds, which hides the earlier writes.
+        boolean isData = !startUps.contains(file.modified()) || isDatabase(file) || belongsInEmptyMount(file);
+        return isData ? Verdict.DATA : Verdict.GENERATED;
+    }
+
+    private static boolean isDatabase(LayerFile file) {
+        String path = file.path().toString();
+        return file.sqlite()
+                || (DATABASE.matcher(path).matches() && !SYSTEM.matcher(path).matches());
+    }
+
+    private boolean belongsInEmptyMount(LayerFile file) {
+        boolean inDataDirectory = DATA_DIRECTORY.matcher(file.path().toString()).matches();
+        return switch (emptyMounts) {
+            case NONE -> false;
+            case SOME -> inDataDirectory;
+            case ALL -> inDataDirectory || file.path().startsWith("/var/lib");
+        };
     }
 }

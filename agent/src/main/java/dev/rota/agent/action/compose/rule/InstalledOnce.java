@@ -1,27 +1,56 @@
 package dev.rota.agent.action.compose.rule;
 
-import dev.rota.agent.action.compose.model.Container;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The official images that copy their application into a mount only while it is empty. A new image does not change that copy. */
-public final class InstalledOnce {
-    private static final Pattern IMAGE =
-            Pattern.compile("(?:docker\\.io/)?(?:library/)?(matomo|wordpress|joomla|yourls|backdrop)(?:[:@].*)?");
-    private static final String APPLICATION = "/var/www/html";
+public enum InstalledOnce {
+    WORDPRESS("wp-includes/version.php", "\\$wp_version\\s*=\\s*'"),
+    MATOMO("core/Version.php", "const VERSION\\s*=\\s*'"),
+    JOOMLA("administrator/manifests/files/joomla.xml", "<version>"),
+    YOURLS("includes/version.php", "'YOURLS_VERSION',\\s*'"),
+    BACKDROP("core/includes/bootstrap.inc", "'BACKDROP_VERSION',\\s*'");
 
-    private InstalledOnce() {}
+    private static final String DIRECTORY = "/var/www/html";
 
-    /** Says what an upgrade of this container leaves as it is; empty for other images. */
-    public static Optional<String> warning(Container container) {
-        Matcher image = IMAGE.matcher(container.reference());
-        boolean keepsCopy =
-                container.mounts().stream().anyMatch(mount -> mount.path().equals(APPLICATION));
-        if (!image.matches() || !keepsCopy) {
-            return Optional.empty();
-        }
-        return Optional.of("a new image updates only PHP and the web server: " + image.group(1)
-                + " itself is in the mount " + APPLICATION + ", and keeps its version until you run its own updater");
+    private final String file;
+    private final String beforeVersion;
+
+    InstalledOnce(String file, String beforeVersion) {
+        this.file = file;
+        this.beforeVersion = beforeVersion;
+    }
+
+    /** By the image's name, also in a mirror. */
+    public static Optional<InstalledOnce> of(String reference) {
+        return Stream.of(values())
+                .filter(application -> reference.matches("(.*/)?" + application.label() + "([:@][^/]*)?"))
+                .findFirst();
+    }
+
+    private String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The path in the container that states the application's version. */
+    public String versionFile() {
+        return DIRECTORY + "/" + file;
+    }
+
+    /** From the text of that file. */
+    public Optional<String> version(String text) {
+        return Pattern.compile(beforeVersion + "(\\d+(?:\\.\\d+)*)")
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst();
+    }
+
+    /** Why Rota does not upgrade it. */
+    public String objection() {
+        return label() + " is in the mount " + DIRECTORY + ", which a new image does not change; run its own updater."
+                + " For PHP and the web server, run 'docker compose pull' and 'docker compose up -d'";
     }
 }

@@ -96,7 +96,15 @@ public final class MountRules {
         // After "down" and "up", an anonymous volume is a new one, and nothing else can have filled it.
         boolean bothAnonymous =
                 backedUp.kind() == HostMount.Kind.ANONYMOUS && current.kind() == HostMount.Kind.ANONYMOUS;
-        return bothAnonymous || backedUp.source().equals(current.source());
+        return bothAnonymous || backedUp.source().equals(current.source()) || isSubpath(backedUp, current);
+    }
+
+    /** Whether a backup has the whole volume of which a subpath is mounted, as those of release 1.3.0 do. */
+    public static boolean isSubpath(HostMount backedUp, HostMount current) {
+        return backedUp.kind() == HostMount.Kind.VOLUME
+                && current.kind() == HostMount.Kind.VOLUME
+                && current.source().startsWith(backedUp.source())
+                && !current.source().equals(backedUp.source());
     }
 
     /** Whether a plan's list, which has {@code ***} in place of a secret, names the mount. */

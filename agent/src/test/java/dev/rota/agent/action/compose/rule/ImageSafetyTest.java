@@ -63,7 +63,7 @@ class ImageSafetyTest {
                 .toList();
         assertThat(accepted).hasSizeBetween(100, 1900).allSatisfy(path -> {
             HostMount mount = HostMount.of(
-                    "web", new Container.Attachment(path, SOURCE.toString(), "a".repeat(64), true), Map.of());
+                    "web", new Container.Attachment(path, SOURCE.toString(), "a".repeat(64), "", true), Map.of());
             assertThat(HostMount.parse(mount.line())).containsExactly(mount);
             assertThat(mount.entry()).startsWith("web+").doesNotContain("/");
             assertThat(MountRules.onHost(List.of(mount), path + "/x" + path))

@@ -2,7 +2,9 @@ package dev.rota.agent.action.compose.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.HostMount;
+import dev.rota.agent.action.compose.model.JsonFields;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,26 @@ class MountRulesTest {
         assertThat(MountRules.saved(all, List.of())).containsExactly(outer);
         assertThat(MountRules.saved(all, MountRules.onHost(all, "/data/media/")))
                 .containsExactly(inner, outer);
+    }
+
+    @Test
+    void subpathsOfOneVolumeAreSeparateMounts() {
+        Container container = Container.of(JsonFields.parse("""
+                {"Mounts": [{"Type": "volume", "Name": "all", "Source": "/volumes/all", "Destination": "/config", "RW": true},
+                            {"Type": "volume", "Name": "all", "Source": "/volumes/all", "Destination": "/media", "RW": true}],
+                 "HostConfig": {"Mounts": [{"Target": "/config/", "VolumeOptions": {"Subpath": "app/config"}},
+                                           {"Target": "/media", "VolumeOptions": {"Subpath": "media"}}]}}
+                """));
+        List<HostMount> all = container.mounts().stream()
+                .map(mount -> HostMount.of("web", mount, Map.of()))
+                .toList();
+        assertThat(MountRules.saved(all, MountRules.onHost(all, "/media")))
+                .extracting(HostMount::source)
+                .containsExactly(Path.of("/volumes/all/app/config"));
+        assertThat(MountRules.isSamePlace(all.get(0).withSource(Path.of("/volumes/all")), all.get(0)))
+                .as("a backup of the whole volume")
+                .isTrue();
+        assertThat(MountRules.isSamePlace(all.get(1), all.get(0))).isFalse();
     }
 
     @Test
