@@ -66,7 +66,7 @@ environment:
   ROTA_SERVER: "${script.server}"
   ROTA_RELEASE_ERL: "${script.release-erl}"
 discover: {run: [sh, "${script.discover}"], each: '^(?<name>\w+)=(?<value>.*)$'}
-survey: {run: [sh, "${script.node}", survey], each: '^(?<name>\w+)=(?<value>.*)$'}
+survey: {run: [sh, "${script.node}", survey, "${script.transient-erl}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 member: "${erlang_node}"
 members: {run: [sh, "${script.node}", members], each: '^(?<member>\S+@\S+)$'}
 voters: {run: [sh, "${script.node}", voters], each: '^(?<member>\S+@\S+)$'}
@@ -214,4 +214,5 @@ scripts:
   configuration: {file: rabbitmq/configuration.sh}
   validate-erl: {file: rabbitmq/validate.erl}
   census-erl: {file: rabbitmq/census.erl}
+  transient-erl: {file: rabbitmq/transient.erl}
   release-erl: {file: rabbitmq/release.erl}

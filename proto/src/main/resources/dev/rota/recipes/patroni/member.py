@@ -11,7 +11,9 @@ import ssl
 import subprocess
 import sys
 import time
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import closing, suppress
+from itertools import islice
 from pathlib import Path
 from typing import Any
 from urllib.parse import urlsplit
@@ -23,6 +25,9 @@ UNIT, CONFIG, MEMBER, DATA, MAX_LAG = (os.environ['ROTA_' + name] for name in ('
 PARSED = Path(os.environ['ROTA_STATE'], 'patroni.yml')
 DOWN = ('stopped', 'start failed', 'crashed')
 DATABASES = 'SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate AND datconnlimit <> -2 ORDER BY oid'
+UNLOGGED = """
+    SELECT c.oid::regclass::text, relkind = 'S' FROM pg_class c WHERE relpersistence = 'u' AND (relkind = 'r' OR relkind = 'S'
+        AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = c.tableoid AND objid = c.oid AND deptype IN ('a', 'i'))) ORDER BY 1"""
 PAUSED = "Patroni is paused, so it would neither stop nor start PostgreSQL. Run 'patronictl resume'"
 
 
@@ -262,13 +267,49 @@ def obstacle(patroni):
     return None
 
 
+def unlogged(patroni: Patroni) -> Iterator[str]:
+    """The unlogged tables that have rows, and the unlogged sequences in use that belong to no table. A failed query counts as one."""
+    import psycopg2
+    # Only an unlogged relation has an initialization fork, so most clusters need no query.
+    oids = {fork.parent.name for pattern in ('base/*/*_init', 'pg_tblspc/*/*/*/*_init') for fork in Path(DATA).glob(pattern)}
+    if not oids:
+        return
+
+    def read(connection, query):
+        cursor = connection.cursor()
+        cursor.execute(f"SET statement_timeout = '3s'; {query}")
+        return cursor.fetchall()
+
+    try:
+        with closing(patroni.connect('postgres')) as connection:
+            databases = read(connection, 'SELECT oid::text, datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2 ORDER BY oid')
+        for database in (name for oid, name in databases if oid in oids):
+            with closing(patroni.connect(database)) as connection:
+                for name, sequence in read(connection, UNLOGGED):
+                    if read(connection, f"SELECT FROM ONLY {name} {'WHERE is_called' if sequence else ''} LIMIT 1"):
+                        yield f'{database}.{name}'
+    except psycopg2.Error as e:
+        yield f'one that could not be read ({str(e).splitlines()[0]})'
+
+
+def inventory(patroni: Patroni) -> None:
+    print('data=left|databases|the minor releases share their format')
+    # A replica has no rows of unlogged tables, and a leader without replicas restarts in place, which keeps them.
+    switches_over = postmaster(DATA) and patroni.leads() and len(patroni.get('/cluster')['members']) > 1
+    emptied = ' '.join(', '.join(islice(unlogged(patroni), 3)).split()) if switches_over else ''
+    if emptied:
+        print(f'data=transient|unlogged tables|a switchover empties them, such as {emptied}')
+
+
 def survey():
     if running_units():
         patroni = Patroni()
         reason = obstacle(patroni)
         if reason:
             print(f'unsupported_installation={reason}')
-        elif promotable(patroni.get('/patroni').get('tags', {})) and patroni.delayed():
+            return
+        inventory(patroni)
+        if promotable(patroni.get('/patroni').get('tags', {})) and patroni.delayed():
             print(f'warning={MEMBER} is a delayed replica that Patroni may promote, so every turn waits for it. Give it the tag nofailover')
 
 

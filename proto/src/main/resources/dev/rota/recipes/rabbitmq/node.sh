@@ -36,8 +36,8 @@ smoke() {
   [ -z "$found" ]
 }
 
-# Each line is a string of its own, because erl_call prints one of over 65,535 characters as numbers.
-census() {
+# lines PROGRAM: each line is a string of its own, because erl_call prints one of over 65,535 characters as numbers.
+lines() {
   evaluate "[lists:flatten(io_lib:format(\"~s\", [Line])) || Line <- begin $(sed '$s/\.$//' "$1") end] ++ [rota_done]"
   case $answer in
     *rota_done\]*) printf '%s\n' "$answer" | grep -o '"[^"]*"' | tr -d '"' ;;
@@ -67,6 +67,8 @@ survey() {
   fi
   disabled=$(disabled_stable_flags | paste -sd ' ' -)
   [ -z "$disabled" ] || echo "warning=these feature flags are disabled: $disabled. An upgrade is held in check if the new release requires one, and enables the others at its end"
+  echo 'data=left|durable queues|they stay in place with their persistent messages'
+  lines "$1"
 }
 
 # preflight PLUGINS VERSION PREVIOUS: inspects the staged release with the installed Erlang, or in its image.
@@ -161,9 +163,9 @@ try_rebalance() {
 }
 
 case $1 in
-  survey) survey ;;
+  survey) survey "$2" ;;
   smoke) smoke ;;
-  census) census "$2" ;;
+  census) lines "$2" ;;
   version) answers ;;
   health) none "the node does not serve" problems ;;
   voters) ask 'try rabbit_nodes:list_members() catch error:undef -> rabbit_nodes:all() end' ;;

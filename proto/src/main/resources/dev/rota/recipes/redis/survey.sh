@@ -49,5 +49,6 @@ cli info server >/dev/null 2>&1 || exit 0
 systemctl --quiet is-active "$product-server" || unsupported "The server does not run in the unit $product-server"
 needed_commands
 persistence
+echo 'data=left|keys|the primary keeps them, and the replicas copy them'
 sh "$ROTA_CONFIGURATION" survey 2>/dev/null ||
   echo 'data=transient|unsaved settings|there may be some: the comparison needs valid files and a network namespace'
