@@ -34,7 +34,8 @@ class EjabberdReleasesIT {
      * misses. In the hops to 25.10 and 26.01, a PEP notification carries a function that the other release cannot call. 26.01 also adds a
      * field to the roster items that nodes send each other.
      *
-     * <p>The other verdicts are from before the rehearsal had client sessions; see contributing/product-tests.md.
+     * <p>The other verdicts are from before the rehearsal had client sessions. Most of those hops lose PEP notifications too; see
+     * contributing/product-tests.md.
      */
     private static final String HOPS = """
             23.04 yes/yes yes/yes

@@ -47,11 +47,9 @@ class EjabberdSafetyIT {
         }
         cluster.start(Map.of());
         operator.seed();
-        cluster.ejabberdctl("n1", "create_room", "lobby", "conference.localhost", "localhost");
         cluster.ejabberdctl("n1", "create_room", "team", "conference.localhost", "localhost");
         cluster.ejabberdctl("n1", "change_room_option", "team", "conference.localhost", "persistent", "true");
         assertThat(cluster.rota("restart", "chat", "--dry-run").orThrow("planning"))
-                .contains("1 temporary chat room", "lobby@conference.localhost")
                 .doesNotContain("team@");
         cluster.sh("n1", LOG_IN + """
                 ask "<presence to='team@conference.localhost/alice'><x xmlns='http://jabber.org/protocol/muc'/></presence>" subject

@@ -79,7 +79,8 @@ class PackagedSqlScriptIT {
                             "schema=default",
                             "auto_schema=yes",
                             "apply_sql=yes",
-                            "old_hats=no");
+                            "old_hats=no",
+                            "pep=no");
             assertThat(node.sh("database inventory").lines())
                     .hasSize(3)
                     .allMatch(line -> line.startsWith("data=restored|"));

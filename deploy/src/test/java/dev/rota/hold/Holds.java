@@ -226,6 +226,7 @@ final class Holds {
         return Situation.of("ejabberd", "23.01", "23.04", "n1", "n2", "n3")
                 .ranFrom("e".repeat(64))
                 .assume("storage", "mnesia")
+                .assume("pep", "no")
                 .note("23.04/upgrade.md", "# Upgrade to ejabberd 23.04\n\nThere are new options.\n");
     }
 

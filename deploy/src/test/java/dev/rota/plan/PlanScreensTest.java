@@ -128,6 +128,7 @@ class PlanScreensTest {
         return Planning.of("ejabberd", "23.01", "n1", "n2", "n3")
                 .releases("23.04", "23.10")
                 .assume("storage", storage)
+                .assume("pep", "no")
                 .note("23.04/upgrade.md", """
                         # Upgrade to ejabberd 23.04
 

@@ -45,24 +45,48 @@ hazards:
   # In any storage.
   - {release: "25.10", when: {old_hats: "yes"}, why: "converts the hats of room members, so older releases cannot open those rooms"}
   - {release: "26.01", why: "changes the record of roster items that nodes send each other, so roster pushes between old and new nodes fail"}
+  # A PEP notification carries a function, which only a node with the same compiled mod_pubsub can call. 23.10, 25.03 and 26.01 change it too.
+  - {release: "19.08", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "19.09", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "20.01", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "20.04", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "20.07", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "20.12", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "21.01", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "21.04", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "21.07", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "21.12", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "22.05", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "22.10", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "23.01", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "23.04", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "24.02", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "24.06", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "24.10", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "24.12", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "25.07", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "25.08", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "25.10", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "26.07", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "26.09", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
 # A defect of one release, which a full stop does not avoid: 25.10 looks for stored rooms in the database of mod_muc's ram_db_type.
 manual:
   - to: "25.10"
     when: {storage: sql}
     what: "Check that nothing needs ejabberdctl or the API to create or open rooms: 25.10 cannot do that with rooms in SQL, and 26.01 can."
-# Rehearsed on the real releases by EjabberdReleasesIT.
+# Rehearsed on the real releases by EjabberdReleasesIT, but without PEP notifications, which also depend on the Erlang that built a release.
 evidence:
-  - {tested: ["23.01", "23.04"], when: {storage: mnesia}, for: [soft, rollback]}
-  - {tested: ["24.02", "24.06", "24.07", "24.10", "24.12"], when: {storage: mnesia}, for: [soft, rollback]}
-  - {tested: ["25.03", "25.04", "25.07", "25.08"], when: {storage: mnesia}, for: [soft, rollback]}
+  - {tested: ["23.01", "23.04"], when: {storage: mnesia, pep: "no"}, for: [soft, rollback]}
+  - {tested: ["24.02", "24.06", "24.07", "24.10", "24.12"], when: {storage: mnesia, pep: "no"}, for: [soft, rollback]}
+  - {tested: ["25.03", "25.04", "25.07", "25.08"], when: {storage: mnesia, pep: "no"}, for: [soft, rollback]}
   - {tested: ["25.08", "25.10"], when: {storage: mnesia}, for: [rollback]}
-  - {tested: ["26.01", "26.02"], when: {storage: mnesia}, for: [soft, rollback]}
-  - {tested: ["26.03", "26.04", "26.07"], when: {storage: mnesia}, for: [soft, rollback]}
-  - {tested: ["23.01", "23.04"], when: {storage: postgresql}, for: [soft, rollback]}
-  - {tested: ["24.06", "24.07", "24.10", "24.12"], when: {storage: postgresql}, for: [soft, rollback]}
-  - {tested: ["25.03", "25.04", "25.07", "25.08"], when: {storage: postgresql}, for: [soft, rollback]}
-  - {tested: ["26.01", "26.02"], when: {storage: postgresql}, for: [soft, rollback]}
-  - {tested: ["26.03", "26.04", "26.07"], when: {storage: postgresql}, for: [soft, rollback]}
+  - {tested: ["26.01", "26.02"], when: {storage: mnesia, pep: "no"}, for: [soft, rollback]}
+  - {tested: ["26.03", "26.04", "26.07"], when: {storage: mnesia, pep: "no"}, for: [soft, rollback]}
+  - {tested: ["23.01", "23.04"], when: {storage: postgresql, pep: "no"}, for: [soft, rollback]}
+  - {tested: ["24.06", "24.07", "24.10", "24.12"], when: {storage: postgresql, pep: "no"}, for: [soft, rollback]}
+  - {tested: ["25.03", "25.04", "25.07", "25.08"], when: {storage: postgresql, pep: "no"}, for: [soft, rollback]}
+  - {tested: ["26.01", "26.02"], when: {storage: postgresql, pep: "no"}, for: [soft, rollback]}
+  - {tested: ["26.03", "26.04", "26.07"], when: {storage: postgresql, pep: "no"}, for: [soft, rollback]}
 # One node alone takes Mnesia over a schema change in seconds; all of them together wait for each other for minutes, or for ever.
 full_stop: {strategy: shrink}
 releases:
@@ -326,9 +350,9 @@ phases:
       - title: close the listeners
         when: {balancer: "", hop.restore: ""}
         run: [sh, "${script.node}", close]
-      - title: wait for clients to resume their sessions on other nodes
+      - title: store the temporary rooms, and wait for clients to resume their sessions on other nodes
         when: {hop.rejoin: "", hop.restore: ""}
-        run: [sh, "${script.node}", move]
+        run: [sh, "${script.node}", move, "${script.rooms-erl}"]
   leave:
     on: peer
     within: 30m
@@ -599,6 +623,7 @@ scripts:
   tables-erl: {file: ejabberd/tables.erl}
   cluster-erl: {file: ejabberd/cluster.erl}
   clients-erl: {file: ejabberd/clients.erl}
+  rooms-erl: {file: ejabberd/rooms.erl}
   smoke: {file: ejabberd/smoke.sh}
   smoke-erl: {file: ejabberd/smoke.erl}
   census-erl: {file: ejabberd/census.erl}

@@ -54,16 +54,30 @@ Identify = fun(Host) ->
 end,
 Databases = lists:ukeysort(1, [{Identify(Host), Host} || Host <- SqlHosts]),
 
-%% Whether a stored room has hats in the format that 25.10 converts. Empty if a database does not answer.
-OldHats = fun() ->
-    Rooms = [{Host, Backend} || Host <- Hosts, {mod_muc, #{db_type := Backend}, _} <- Option(modules, Host)],
-    InMnesia = lists:keymember(mnesia, 2, Rooms) andalso mnesia:async_dirty(fun() ->
-        mnesia:foldl(fun({_, _, Options}, Found) -> Found orelse proplists:get_value(hats_users, Options, []) =/= [] end, false, muc_room)
-    end),
-    InSql = [case Answer of {selected, _, Rows} -> Rows =/= []; _ -> unknown end || {_, Answer} <- QueryAll(
-        [Host || {_, Host} <- lists:ukeysort(1, [{Identify(H), H} || {H, sql} <- Rooms])],
-        <<"SELECT name FROM muc_room WHERE opts LIKE '%{hats_users,[{%'">>, 5000)],
+%% Whether Mnesia, or the SQL database of one of these {Host, Backend}, has certain rows. Empty if a database does not answer.
+Stored = fun(Places, Search, Sql) ->
+    InMnesia = lists:keymember(mnesia, 2, Places) andalso mnesia:async_dirty(Search),
+    InSql = [case Answer of {selected, _, Rows} -> Rows =/= []; _ -> unknown end
+        || {_, Answer} <- QueryAll([Host || {_, Host} <- lists:ukeysort(1, [{Identify(H), H} || {H, sql} <- Places])], Sql, 5000)],
     case lists:member(true, [InMnesia | InSql]) of true -> [yes]; false -> [no || not lists:member(unknown, InSql)] end
+end,
+%% Whether a stored room has hats in the format that 25.10 converts.
+OldHats = fun() ->
+    Stored([{Host, Backend} || Host <- Hosts, {mod_muc, #{db_type := Backend}, _} <- Option(modules, Host)],
+        fun() -> mnesia:foldl(fun({_, _, Options}, Found) -> Found orelse proplists:get_value(hats_users, Options, []) =/= [] end, false, muc_room) end,
+        <<"SELECT name FROM muc_room WHERE opts LIKE '%{hats_users,[{%'">>)
+end,
+%% Whether an account has published with PEP: the host of such a node is the account. The virtual tree stores no nodes that could tell.
+Pep = fun() ->
+    Offers = [{Host, Backend, Tree} || Host <- Hosts,
+        {mod_pubsub, #{db_type := Backend, nodetree := Tree, plugins := Plugins}, _} <- Option(modules, Host), lists:member(<<"pep">>, Plugins)],
+    OfAccount = fun() -> setelement(2, mnesia:table_info(pubsub_node, wild_pattern), {{'_', '_', '_'}, '_'}) end,
+    case lists:keymember(<<"virtual">>, 3, Offers) of
+        true -> [yes];
+        false -> Stored([{Host, Backend} || {Host, Backend, _} <- Offers],
+            fun() -> mnesia:select(pubsub_node, [{OfAccount(), [], [true]}], 1, read) =/= '$end_of_table' end,
+            <<"SELECT host FROM pubsub_node WHERE host LIKE '%@%' LIMIT 1">>)
+    end
 end,
 
 Clustered = fun() -> length(mnesia:system_info(db_nodes)) > 1 end,
@@ -94,6 +108,7 @@ case Command of
         {ok, Version} = application:get_key(ejabberd, vsn),
         Converted = re:run(Version, "^(25\\.1[0-2]|2[6-9]\\.|[3-9]\\d\\.)") =/= nomatch,
         [Say("old_hats=~s", [Found]) || Found <- case Converted of true -> [no]; false -> OldHats() end],
+        [Say("pep=~s", [Found]) || Found <- Pep()],
         [Say("warning=apply_sql is ignored: ~s", [Obstacle]) || Apply =:= "yes", Obstacle <- Obstacles],
         [Say("warning=the PostgreSQL user of ~ts does not own all tables, so a rollback cannot restore the dump", [Host])
          || Backup =/= "no", Host <- NotOwned];

@@ -152,7 +152,9 @@ case $1 in
     if [ -z "$2" ] && can_drain; then tables drain; fi
     add_fence
     ;;
-  close | move | disconnect) if can_drain; then clients "$1"; fi ;;
+  close | disconnect) if can_drain; then clients "$1"; fi ;;
+  # In one program, so that no client has the time to open a stored room on this node again.
+  move) if can_drain; then first_program=$2 && clients move; fi ;;
   leave | rollback)
     # A restore replaces the tables of all nodes, and each keeps a copy of its own.
     [ -n "${3:-}" ] || tables "$1" "$2"

@@ -47,12 +47,10 @@ OpenStream = fun(Port, Bound) ->
         end
     end, Addresses) orelse Fail("a client cannot open an XMPP stream on port ~b; see ejabberd's log", [Port])
 end,
-%% Only persistent rooms are stored. An empty one loses nothing.
-LocalRooms = fun() ->
-    [{Persistent, [Room, "@", Service]} || Host <- ejabberd_option:hosts(), gen_mod:is_loaded(Host, mod_muc),
+OccupiedRooms = fun() ->
+    [[Room, "@", Service] || Host <- ejabberd_option:hosts(), gen_mod:is_loaded(Host, mod_muc),
         Service <- gen_mod:get_module_opt_hosts(Host, mod_muc), {Room, _, Pid} <- mod_muc:get_online_rooms(Service), node(Pid) =:= node(),
-        Persistent <- [mod_muc:restore_room(Host, Service, Room) =/= error],
-        not Persistent orelse (catch mod_muc_room:get_info(Pid)) =/= {ok, #{occupants_number => 0}}]
+        (catch mod_muc_room:get_info(Pid)) =/= {ok, #{occupants_number => 0}}]
 end,
 case Command of
     "version" -> Say("~ts", [element(2, application:get_key(ejabberd, vsn))]);
@@ -74,9 +72,6 @@ case Command of
     "warnings" ->
         [Say("warning=~s is in the Mnesia schema but is stopped or not connected; no other node can leave or join until it is back or removed", [Node])
             || Node <- mnesia:system_info(db_nodes) -- mnesia:system_info(running_db_nodes)],
-        Local = LocalRooms(),
-        [Say(Warning, [length(Rooms), lists:join(", ", lists:sublist(Rooms, 3))]) || {Persistent, Warning} <- [
-            {false, "warning=~b temporary chat room(s) will be lost when this node stops, such as ~ts; make them persistent to keep them"},
-            {true, "warning=the occupants of ~b persistent chat room(s), such as ~ts, must rejoin when this node stops"}],
-            [_ | _] = Rooms <- [proplists:get_all_values(Persistent, Local)]]
+        [Say("warning=the occupants of ~b chat room(s), such as ~ts, must rejoin when this node stops",
+            [length(Rooms), lists:join(", ", lists:sublist(Rooms, 3))]) || [_ | _] = Rooms <- [OccupiedRooms()]]
 end.

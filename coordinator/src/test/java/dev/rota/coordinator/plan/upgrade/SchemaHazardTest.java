@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What a recipe knows about a release that no note says, and notes that are missing. */
 class SchemaHazardTest {
     private static Situation ejabberd(String from, String to) {
-        return Situation.of("ejabberd", from, to, "n1", "n2", "n3");
+        return Situation.of("ejabberd", from, to, "n1", "n2", "n3").assume("pep", "no");
     }
 
     private static Situation noted(String from, String to) {
@@ -108,6 +108,27 @@ class SchemaHazardTest {
     void aChangedMessageBetweenNodesIsAFullStopInAnyStorage(String storage) {
         Plan plan = noted("25.10", "26.01").assume("storage", storage).plan();
         assertThat(decisive(plan).code()).isEqualTo(Code.SCHEMA_HAZARD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "23.01, 23.04, FULL_STOP",
+        "24.02, 24.06, FULL_STOP",
+        "24.06, 24.07, SOFT",
+        "24.07, 24.10, FULL_STOP",
+        "24.10, 24.12, FULL_STOP",
+        "25.03, 25.04, SOFT",
+        "25.04, 25.07, FULL_STOP",
+        "25.07, 25.08, FULL_STOP",
+        "25.08, 25.10, FULL_STOP",
+        "26.03, 26.04, SOFT",
+        "26.04, 26.07, FULL_STOP"
+    })
+    void otherCodeInPubSubIsAFullStopOnlyWithPep(String from, String to, Mode withPep) {
+        Situation chat = noted(from, to).assume("storage", "mnesia").assume("old_hats", "no");
+
+        assertThat(chat.plan().mode()).isEqualTo(Mode.SOFT);
+        assertThat(chat.assume("pep", "yes").plan().mode()).isEqualTo(withPep);
     }
 
     @Test

@@ -187,6 +187,7 @@ class SqlPlanTest {
                 .note(to + "/upgrade.md", section("PostgreSQL", ADD, TIGHTEN))
                 .surveyed(facts(
                         Map.of("storage", "postgresql", "schema", "default", "apply_sql", apply, "auto_schema", auto)))
+                .assume("pep", "no")
                 .plan();
         assertThat(plan.mode()).isEqualTo(mode);
         assertThat(statements(plan)).hasSize(apply.equals("yes") ? 2 : 0);
