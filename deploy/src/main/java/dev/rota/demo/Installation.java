@@ -36,6 +36,7 @@ public final class Installation {
     private final Optional<Path> recipes;
     private final Map<String, String> zones = new LinkedHashMap<>();
     private Optional<Hosts> hosts = Optional.empty();
+    private boolean defaultReview;
 
     /**
      * Describes the installation below the site's directory. Creates no files.
@@ -66,6 +67,11 @@ public final class Installation {
         Hosts made = new Hosts(site, product, this);
         hosts = Optional.of(made);
         return made;
+    }
+
+    /** Leaves out the key {@code review}, which the first release does not know. Call it before {@link #prepare}. */
+    public void withDefaultReview() {
+        defaultReview = true;
     }
 
     /** Creates the certificates and configuration files. */
@@ -374,6 +380,10 @@ public final class Installation {
         // One observation of ejabberd starts dozens of processes. Gates request their own observations.
         settings.put("observe", product.name().equals("ejabberd") ? "10s" : "2s");
         recipes.ifPresent(own -> settings.put("recipes", own.toString()));
+        if (!defaultReview) {
+            // Nobody is there to read the notes.
+            settings.put("review", "optional");
+        }
         settings.put("clusters", Map.of(product.cluster(), cluster));
         return settings;
     }

@@ -52,6 +52,7 @@ class LostMajorityIT {
         install(before);
         try (Stage stage = new Stage(installed, directory, "sample", 2, Optional.empty(), 3, Network.LOOPBACK)) {
             Installation rota = stage.rota();
+            rota.withDefaultReview();
             Coordinators coordinators = rota.coordinators();
             Runbook runbook = new Runbook("lost-majority.md", rota, directory);
             stage.bringUp();

@@ -49,6 +49,7 @@ class ReleasedVersionIT {
         }
         try (Stage stage = new Stage(installed, directory, "sample", 2, Optional.empty(), 3, Network.LOOPBACK)) {
             Installation rota = stage.rota();
+            rota.withDefaultReview();
             stage.bringUp();
             rota.addReleases();
             stage.product().injectFault("start", "n2", "1.1");

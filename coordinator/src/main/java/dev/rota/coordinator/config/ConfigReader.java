@@ -69,7 +69,7 @@ final class ConfigReader {
         Duration observe = duration(map, "observe", DEFAULT_OBSERVE, Duration.ofMillis(100), Duration.ofHours(1));
         Duration clockSkew = duration(map, "clock_skew", DEFAULT_SKEW, Duration.ofMillis(500), Duration.ofMinutes(5));
         Optional<Recipes> recipes = recipes(map);
-        ReviewRule review = InventoryReader.review(map, ReviewRule.OPTIONAL);
+        ReviewRule review = InventoryReader.review(map, ReviewRule.PASSAGES);
         InventoryReader clusters = new InventoryReader(recipes, review, new SecretReader(this::path));
         Inventory inventory = map.get("clusters").map(clusters::read).orElse(new Inventory(List.of()));
         List<Member> coordinators = map.get("coordinators")

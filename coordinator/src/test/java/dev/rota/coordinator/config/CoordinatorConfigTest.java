@@ -154,16 +154,16 @@ class CoordinatorConfigTest {
     }
 
     @Test
-    void reviewIsOptionalUnlessTheFileOrAClusterRequiresIt() throws IOException {
+    void passagesNeedAReviewUnlessTheFileOrAClusterSaysOtherwise() throws IOException {
         String head = "name: c1\ndata: data\nlisten: 127.0.0.1:7443\n";
         String clusters = "clusters: {chat: {}, lab: {review: optional}, shop: {review: required}}\n";
 
-        assertThat(load(head).review()).isEqualTo(ReviewRule.OPTIONAL);
+        assertThat(load(head).review()).isEqualTo(ReviewRule.PASSAGES);
         assertThat(load(head + "review: always\n").review()).isEqualTo(ReviewRule.ALWAYS);
         assertThat(load(head + clusters).checks())
                 .extractingByKeys("chat", "lab", "shop")
                 .extracting(ClusterChecks::review)
-                .containsExactly(ReviewRule.OPTIONAL, ReviewRule.OPTIONAL, ReviewRule.REQUIRED);
+                .containsExactly(ReviewRule.PASSAGES, ReviewRule.OPTIONAL, ReviewRule.REQUIRED);
         assertThat(load(head + "review: required\n" + clusters).checks())
                 .extractingByKeys("chat", "lab", "shop")
                 .extracting(ClusterChecks::review)

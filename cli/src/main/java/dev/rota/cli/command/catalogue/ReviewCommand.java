@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "List the passages that concern the upgrade and that no rule explains, and the missing and skipped"
                     + " notes. With --accept, --soft or --full-stop, also record a verdict for all clusters of the"
-                    + " product. A cluster with 'review: required' or 'always' needs one before its plan can be applied.",
+                    + " product. By default, a plan with such passages needs one before it can be applied.",
             "",
             "A verdict covers one hop and lapses when its notes change, except that --full-stop keeps forbidding"
                     + " a soft upgrade. Only an admin can override a definite ban or an earlier --full-stop."
