@@ -1,15 +1,15 @@
 package dev.rota.coordinator.history;
 
-import dev.rota.coordinator.plan.data.DataInventory;
+import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.DataPlace;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
-import java.util.Set;
-import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.plan.data.DataInventory;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.internal.NoticeFacts;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -32,14 +32,17 @@ public final class RolloutNotices {
                         latest.put(name + " " + r.node(), sentence);
                     }
                 }));
-        return Stream.concat(Stream.of(s.plan().monitoringPolicy().untested(), leftOut(s.plan())), latest.values().stream())
+        return Stream.concat(
+                        Stream.of(s.plan().monitoringPolicy().untested(), leftOut(s.plan())), latest.values().stream())
                 .filter(sentence -> !sentence.isEmpty())
                 .distinct()
                 .toList();
     }
 
     private static String leftOut(Plan plan) {
-        List<String> places = DataInventory.uncovered(plan, Set.of()).stream().map(DataPlace::described).toList();
+        List<String> places = DataInventory.uncovered(plan, Set.of()).stream()
+                .map(DataPlace::described)
+                .toList();
         boolean aboutBackup = plan.operation() instanceof Operation.Backup || DataInventory.restores(plan);
         return aboutBackup && !places.isEmpty() ? "the backup does not cover " + String.join(", ", places) : "";
     }

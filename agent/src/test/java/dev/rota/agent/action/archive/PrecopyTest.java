@@ -184,8 +184,10 @@ class PrecopyTest {
         assumeThat(Shell.run(dir, "stat -f -c %T /dev/shm").strip()).isEqualTo("tmpfs");
         Path file = Files.writeString(Files.createTempFile(Path.of("/dev/shm"), "rota", ""), "data");
         try {
-            assertThat(new PrecopyWriter(List.of(file), Instant.MAX, false).bytes()).isZero();
-            assertThat(new PrecopyWriter(List.of(file), Instant.MAX, true).bytes()).isEqualTo(Files.size(file));
+            assertThat(new PrecopyWriter(List.of(file), Instant.MAX, false).bytes())
+                    .isZero();
+            assertThat(new PrecopyWriter(List.of(file), Instant.MAX, true).bytes())
+                    .isEqualTo(Files.size(file));
         } finally {
             Files.delete(file);
         }

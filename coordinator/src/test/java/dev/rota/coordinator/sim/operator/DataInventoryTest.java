@@ -1,9 +1,9 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.coordinator.history.RolloutNotices;
 import static dev.rota.coordinator.sim.operator.RollbackCommandTest.after;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.history.RolloutNotices;
 import dev.rota.summary.DataStatement;
 import dev.rota.summary.RollbackStatement;
 import java.util.function.Consumer;

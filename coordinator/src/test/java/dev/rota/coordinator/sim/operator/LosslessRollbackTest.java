@@ -61,16 +61,21 @@ class LosslessRollbackTest {
 
     @Test
     void theOldReleaseKeepsWhatItTookAfterAnOperatorStartedItAgain() {
-        after(COMPOSE.strip(), "fail start FAILS_BEFORE_EFFECT; up --on-failure hold; settle; sleep 60; install n1 1.0; sleep 60", s -> {
-            assertThat(server(s).running).isEqualTo(1);
+        after(
+                COMPOSE.strip(),
+                "fail start FAILS_BEFORE_EFFECT; up --on-failure hold; settle; sleep 60; install n1 1.0; sleep 60",
+                s -> {
+                    assertThat(server(s).running).isEqualTo(1);
 
-            assertThat(s.output("rota rollback shop --accept-loss")).contains("rota recover shop").endsWith("[DATA_UNKNOWN]");
+                    assertThat(s.output("rota rollback shop --accept-loss"))
+                            .contains("rota recover shop")
+                            .endsWith("[DATA_UNKNOWN]");
 
-            s.run("rota recover shop --choose data-shop-1.0 --reason checked", "rota rollback shop", "settle");
+                    s.run("rota recover shop --choose data-shop-1.0 --reason checked", "rota rollback shop", "settle");
 
-            assertThat(server(s).replaced).isEmpty();
-            assertThat(s.world().shop().allServe()).isTrue();
-        });
+                    assertThat(server(s).replaced).isEmpty();
+                    assertThat(s.world().shop().allServe()).isTrue();
+                });
     }
 
     @Test

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.advice.source;
 
-import dev.rota.contract.RefusalCode;
 import com.google.common.collect.Lists;
+import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.inventory.NodeObservation;

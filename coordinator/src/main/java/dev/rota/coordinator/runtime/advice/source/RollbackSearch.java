@@ -95,7 +95,8 @@ public final class RollbackSearch {
         if (progress.returnedManually()) {
             met(
                     RefusalCode.DATA_UNKNOWN,
-                    previous + " already runs on every node, and a restore would lose what it has taken; say what became of the data, as 'rota recover "
+                    previous
+                            + " already runs on every node, and a restore would lose what it has taken; say what became of the data, as 'rota recover "
                             + s.name() + "' shows");
             return List.of();
         }
