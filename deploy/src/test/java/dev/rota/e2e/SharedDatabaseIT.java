@@ -4,10 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A restore leaves another application's tables alone. {@link DatabasesIT} runs the same checks on database servers. */
+@Tag("soak")
 class SharedDatabaseIT {
     @Test
     void sqlite(@TempDir Path directory) throws IOException, InterruptedException {

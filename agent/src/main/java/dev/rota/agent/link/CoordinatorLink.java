@@ -9,6 +9,7 @@ import dev.rota.agent.job.JobListener;
 import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.replaced.ReplacedDataRequests;
+import dev.rota.agent.job.store.RevokedNodes;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.internal.KnownCoordinators;
 import dev.rota.wire.agent.v1.AgentMessage;

@@ -92,6 +92,7 @@ mysql_columns() {
 mysql_fingerprint() { echo "sum(crc32(concat_ws('|', $columns)))"; }
 
 # mysql_messages FILE CONDITION [OPTION]
+# shellcheck disable=SC2034 # read by mysql_export
 mysql_messages() { (only_table=archive && mysql_portable database_dump "$1" --where="$2" ${3:+"$3"}); }
 
 mysql_without_messages() { mysql_whole database_dump "$dump" --ignore-table="$database.archive"; }

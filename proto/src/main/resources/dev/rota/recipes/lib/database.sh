@@ -219,10 +219,10 @@ EOF
 
 # Prints the database's lines of the inventory. Tables are grouped by their first word, so that an operator has few names to accept.
 database_inventory() (
-  name=$(printf '%s\n' "$database" | sed -E "s/.*dbname *= *'?([^' ]*).*/\\1/; s/\\?.*//; s,.*/,,; s/.*=.*/$type/; s/[|]/_/g")
-  list_objects 2>/dev/null || { echo "data=uncovered|database $name|its tables cannot be listed" && exit; }
+  shown=$(printf '%s\n' "$database" | sed -E "s/.*dbname *= *'?([^' ]*).*/\\1/; s/\\?.*//; s,.*/,,; s/.*=.*/$type/; s/[|]/_/g")
+  list_objects 2>/dev/null || { echo "data=uncovered|database $shown|its tables cannot be listed" && exit; }
   if [ "$type" = sqlite ]; then whole=${ROTA_COMPOSE_SERVICE:-}; else whole=''; fi
-  printf '%s\n' "$objects" | tr '|' _ | NAME=$name awk -F '\t' -v whole="$whole" '
+  printf '%s\n' "$objects" | tr '|' _ | NAME=$shown awk -F '\t' -v whole="$whole" '
     function report(state, detail) {
       group = $4; sub(/_.*/, "_*", group); group = "tables " ENVIRON["NAME"] "." group
       if (!((state, group) in seen) && ++groups[state] > 6) group = "more " state " tables in " ENVIRON["NAME"]

@@ -1,4 +1,4 @@
-package dev.rota.agent.link;
+package dev.rota.agent.job.store;
 
 import dev.rota.agent.file.DurableFiles;
 import dev.rota.wire.agent.v1.Revocations;
@@ -10,13 +10,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Remembers the revocations of nodes for a coordinator that is restored from an older backup. */
-final class RevokedNodes {
+public final class RevokedNodes {
     private static final Logger LOG = LoggerFactory.getLogger(RevokedNodes.class);
 
     private RevokedNodes() {}
 
     /** None if the file cannot be read. The other agents remember them too. */
-    static Revocations read(Path file) {
+    public static Revocations read(Path file) {
         try {
             return Revocations.parseFrom(DurableFiles.read(file).orElse(new byte[0]));
         } catch (IOException e) {
@@ -26,7 +26,7 @@ final class RevokedNodes {
     }
 
     /** Adds to what is remembered, because the sender may have been restored. */
-    static void add(Path file, Revocations announced) {
+    public static void add(Path file, Revocations announced) {
         Map<String, Long> before = read(file).getNodesMap();
         Map<String, Long> all = new HashMap<>(before);
         announced.getNodesMap().forEach((node, at) -> all.merge(node, at, Math::max));
