@@ -33,7 +33,7 @@ class ChecksConfigTest {
 
     @Test
     void aClusterThatIsNotWatchedHasNoChecks() throws IOException {
-        assertThat(load("")).isEqualTo(ClusterChecks.none());
+        assertThat(load("review: optional")).isEqualTo(ClusterChecks.none());
     }
 
     @Test

@@ -43,7 +43,7 @@ final class DefaultsConfigTest {
 
     @Test
     void bothAreOptional() throws IOException {
-        assertThat(load("")).isEqualTo(ClusterChecks.none());
+        assertThat(load("review: optional")).isEqualTo(ClusterChecks.none());
     }
 
     @Test

@@ -100,6 +100,7 @@ class PlanPageTest {
                 .setApproved(false)
                 .clearRejectedBy();
         simple.getOversightBuilder().clearUntested();
+        simple.getDataBuilder(0).setState("uncovered");
         simple.getBatchesBuilder(0).setReversibility("reversible");
         simple.getHopsBuilder(0).setSoftEvidence("tested").setRollbackEvidence("tested");
         simple.getOversightBuilder().getMetricGatesBuilder(0).setAfter("canaries");
