@@ -192,14 +192,14 @@ final class StandinScene<P extends Product> extends Scene<P> {
     }
 
     /**
-     * Gives a full stop up after everything was stopped and before anything was changed: nobody serves, and {@code rota doctor} starts all.
+     * Gives a full stop up after everything was stopped and before anything was changed: the abort starts all nodes again.
      */
     void giveUpStopped(String plan) throws IOException, InterruptedException {
         points.fail(Phase.BACKUP.label(), product().nodes().get(0), Points.END);
         applyUntilHeld(plan, "backup");
         rota("rollouts", "abort", cluster()).orThrow("rota rollouts abort");
-        Outcome repaired = rota("doctor", cluster(), "--fix", "--wait");
-        assertThat(repaired.exit()).as(repaired.output()).isEqualTo(DONE);
+        Outcome aborted = rota("rollouts", "watch", cluster());
+        assertThat(aborted.exit()).as(aborted.output()).isEqualTo(ENDED_BADLY);
         assertThat(rota("doctor", cluster()).exit()).isEqualTo(DONE);
     }
 
