@@ -465,6 +465,9 @@
     <profile>
       <!-- Error Prone and NullAway, which are most of the compile time. The suite lint of deploy/test.sh uses it. -->
       <id>lint</id>
+      <properties>
+        <errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*|.*/coordinator/legacy/[a-z]+/.* -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup -Xep:InterruptedExceptionSwallowed:ERROR -Xep:PreferJavaTimeOverload:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:SystemExitOutsideMain:ERROR -Xep:StatementSwitchToExpressionSwitch:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:ImmutableEnumChecker:ERROR -Xep:FieldCanBeFinal:ERROR -Xep:UnusedException:ERROR -Xep:MissingSummary:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultCharset:ERROR -Xep:JdkObsolete:OFF</errorprone>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -473,7 +476,6 @@
               <compilerArgs combine.children="append">
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.*|.*/coordinator/legacy/[a-z]+/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup -Xep:InterruptedExceptionSwallowed:ERROR -Xep:PreferJavaTimeOverload:ERROR -Xep:TimeUnitMismatch:ERROR -Xep:FutureReturnValueIgnored:ERROR -Xep:SystemExitOutsideMain:ERROR -Xep:StatementSwitchToExpressionSwitch:ERROR -Xep:PatternMatchingInstanceof:ERROR -Xep:ImmutableEnumChecker:ERROR -Xep:FieldCanBeFinal:ERROR -Xep:UnusedException:ERROR -Xep:MissingSummary:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR -Xep:DefaultCharset:ERROR -Xep:JdkObsolete:OFF</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -488,6 +490,25 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone} -Xep:NullAway:ERROR</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Tests need no nullness annotations. -->
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
