@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +70,21 @@ class ComposeChannelIT {
             assertThat(site.sh(STATE)).contains("app:2.1.0");
             site.apply("app --rollback-of app --accept-loss", DONE);
             assertThat(site.sh(STATE)).isEqualTo(before.replace("1.23.16", "1.23.17"));
+
+            String other = "docker compose --progress quiet --project-name other --file other.yaml ";
+            site.sh("echo 'services: {web: {image: \"n1:5000/app:1\"}}' > other.yaml; " + other + "up -d");
+            String ofOther = site.sh(other + "ps --quiet");
+            for (String release : List.of("1.23.18", "1.23.19")) {
+                site.sh(PUBLISH + "publish " + release);
+                site.rota(UPGRADE, DONE);
+                assertThat(site.sh(STATE)).contains(release, "app:1@sha256:");
+            }
+            site.rota("rollback app --accept-loss --yes", DONE);
+            assertThat(site.sh(STATE)).contains("1.23.18");
+            assertThat(site.sh(other + "up -d; " + other + "ps --quiet"))
+                    .as("the other project of that tag keeps its release")
+                    .isEqualTo(ofOther);
+            site.sh(other + "down; sed -i 's/@sha256:[0-9a-f]*//' compose.yaml");
 
             // Images that the operator has installed, and that no registry has.
             site.sh(COMMIT, "v3.4.5-ls7");

@@ -7,6 +7,7 @@ import static dev.rota.agent.action.compose.rule.ServiceSets.union;
 
 import dev.rota.agent.action.compose.host.ComposeTool;
 import dev.rota.agent.action.compose.host.ProjectFiles;
+import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.ProjectConfig;
 import dev.rota.agent.action.compose.rule.ImageEdits;
 import dev.rota.agent.action.compose.rule.ImageGroups;
@@ -78,7 +79,7 @@ final class FileDraft {
 
     private void nameImages(PinnedImage main, List<PinnedImage> companions) {
         Set<String> sharing = before.sharingImage(service.name());
-        sharing.forEach(each -> name(each, main.reference(), main.digest()));
+        sharing.forEach(each -> name(each, main));
         String tag = ImageGroups.tag(main.reference());
         boolean tagChanges = !tag.equals(ImageGroups.tag(before.image(service.name())));
         for (String other : except(service.moving(), sharing)) {
@@ -86,19 +87,48 @@ final class FileDraft {
                     .filter(image -> image.service().equals(other))
                     .findFirst();
             if (staged.isPresent()) {
-                name(other, staged.get().reference(), staged.get().digest());
+                name(other, staged.get());
             } else if (tagChanges && before.image(other).equals(current.image(other))) {
-                name(other, ImageNames.untagged(before.image(other)) + ":" + tag, PinnedImage.UNKNOWN);
+                name(other, ImageNames.untagged(before.image(other)) + ":" + tag);
             }
         }
     }
 
-    private void name(String target, String reference, String digest) {
+    private void name(String target, PinnedImage image) {
+        String reference = image.reference();
+        if (reference.contains("@")) {
+            name(target, reference);
+            return;
+        }
+        Optional<Container> sharer = otherUserOfTag(image);
+        if (sharer.isPresent() && !image.canBePulled()) {
+            throw refused("the container " + sharer.get().name() + " also runs " + reference
+                    + ", and its next start would get this release; give one of them a tag of its own");
+        }
         // An operator who pins digests keeps doing so.
-        boolean pins = before.image(target).contains("@") && digest.contains("@") && !reference.contains("@");
-        String wanted = pins ? reference + digest.replaceFirst("[^@]*", "") : reference;
-        write(target, wanted);
-        expected.put(target, wanted);
+        boolean pins = before.image(target).contains("@") || sharer.isPresent();
+        name(target, pins && image.canBePulled() ? reference + image.digest().replaceFirst("[^@]*", "") : reference);
+    }
+
+    /** A container outside the project whose release would change if the tag were moved to that image. */
+    private Optional<Container> otherUserOfTag(PinnedImage image) {
+        boolean moves = service.docker()
+                .imageId(image.reference())
+                .filter(id -> !id.equals(image.id()))
+                .isPresent();
+        return !moves
+                ? Optional.empty()
+                : service.docker().containers().stream()
+                        .filter(other ->
+                                !other.project().equals(service.settings().project()))
+                        .filter(other -> ImageGroups.sameImage(other.reference(), image.reference()))
+                        .filter(other -> !other.imageId().equals(image.id()))
+                        .findFirst();
+    }
+
+    private void name(String target, String reference) {
+        write(target, reference);
+        expected.put(target, reference);
     }
 
     /** Through a variable of the service's image if there is one, or else by replacing the literal name. */
