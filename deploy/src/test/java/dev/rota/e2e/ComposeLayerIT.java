@@ -35,12 +35,12 @@ class ComposeLayerIT {
                     .contains("web would lose /uploads, which is in no mount. To move", "move-files.sh'", "to skip");
             assertThat(site.sh("containers")).isEqualTo(before);
 
-            site.sh("follow_advice; eventually rota doctor shop");
+            site.sh("follow_advice; eventually rota doctor shop; inside 'mkdir -p /tmp; echo draft > /tmp/letter'");
             site.rota(UPGRADE + "2.0", DONE);
             assertThat(
                             site.sh(
-                                    "inside 'cat /uploads/*; stat -c %u /uploads/*'; cat $(records)/generated-files/web/*/www/config.js"))
-                    .isEqualTo("first\n33\ngenerated");
+                                    "inside 'cat /uploads/*; stat -c %u /uploads/*'; cat $(records)/generated-files/web/*/{www/config.js,tmp/letter}"))
+                    .isEqualTo("first\n33\ngenerated\ndraft");
 
             site.sh("await_use; inside 'echo second > /www/note'");
             assertThat(site.rota("rollback shop --accept-loss --yes", DONE))

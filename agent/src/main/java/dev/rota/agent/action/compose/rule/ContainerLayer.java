@@ -6,10 +6,15 @@ import java.util.regex.Pattern;
 
 /** Tells an application's data from the other files that a container has outside its mounts. A new container starts without all of them. */
 public record ContainerLayer(StartUps startUps, EmptyMounts emptyMounts) {
-    /** Everything in these is dispensable: they have temporary files, caches and logs, or belong to the image's system. */
+    /** Everything in these is dispensable: they belong to the image's system, a runtime or a headless browser. */
     private static final Pattern DISPENSABLE_DIRECTORY = Pattern.compile("(?is)(?:(/var)?/(run|lock)|/dev"
             + "|/var/lib/(apt|dpkg|rpm|dnf|ucf|logrotate|syslog-ng|nginx|php|systemd|sudo)"
-            + "|.*/(\\.?(te?mp|logs?|pids)|([^/]*[._-])?(ca|py)?caches?_*|\\.npm|\\.pki|geoip))(/.*)?");
+            + "|/tmp/[^/]*(hsperfdata|chrom|puppeteer|playwright|mozprofile)[^/]*"
+            + "|.*/(\\.?pids|\\.cache|\\.npm|\\.pki|geoip))(/.*)?");
+
+    private static final Pattern CACHE = Pattern.compile("(?is).*/([^/]*[._-])?(ca|py)?caches?_*(/.*)?");
+    private static final Pattern LOGS = Pattern.compile("(?is).*/\\.?logs?(/.*)?");
+    private static final Pattern TEMPORARY = Pattern.compile("(?is).*/\\.?te?mp(/.*)?");
 
     /** A log that is named by a number is a database's journal. */
     private static final Pattern DISPENSABLE_FILE =
@@ -17,7 +22,9 @@ public record ContainerLayer(StartUps startUps, EmptyMounts emptyMounts) {
                     + "|[^/]*\\.(pid|lock|sock|pyc|mmdb)|[^/]*-shm|\\.[^/]*(_history|hst|-hsts)|\\.viminfo|thumbs\\.db"
                     + "|nohup\\.out|core\\.\\d+|erl_crash\\.dump|celerybeat-schedule[^/]*)");
 
-    private static final Pattern DATABASE = Pattern.compile("(?s).*/([^/]+\\.(db|sqlite3?)|PG_VERSION|ibdata1)");
+    /** The last is a segment of Kafka, which keeps its topics in /tmp by default. */
+    private static final Pattern DATABASE =
+            Pattern.compile("(?s).*/([^/]+\\.(db|sqlite3?)|PG_VERSION|ibdata1|\\d{20}\\.log)");
 
     /** Entrypoints build the lookup tables of mail servers and libraries there, under the names of databases. */
     private static final Pattern SYSTEM = Pattern.compile("(?s)/(etc|usr/(share|lib)|var/(spool|lib/postfix))/.*");
@@ -35,7 +42,7 @@ public record ContainerLayer(StartUps startUps, EmptyMounts emptyMounts) {
     public enum Verdict {
         /** It is empty, or its content is the image's. */
         DISPENSABLE,
-        /** It was written during a start, so a new container presumably writes it again. */
+        /** It is temporary or was written during a start, so a new container presumably does not need it. */
         GENERATED,
         DATA
     }
@@ -43,14 +50,24 @@ public record ContainerLayer(StartUps startUps, EmptyMounts emptyMounts) {
     /** Whether the path alone says so. */
     public static boolean isDispensable(Path path) {
         String text = path.toString();
+        boolean amongCachesOrLogs =
+                CACHE.matcher(text).matches() || LOGS.matcher(text).matches();
         return DISPENSABLE_DIRECTORY.matcher(text).matches()
-                || DISPENSABLE_FILE.matcher(text).matches();
+                || DISPENSABLE_FILE.matcher(text).matches()
+                || (amongCachesOrLogs && !DATABASE.matcher(text).matches());
     }
 
     /** For a file whose path is not {@linkplain #isDispensable dispensable}. */
     public Verdict judge(LayerFile file) {
         if (file.size() == 0) {
             return Verdict.DISPENSABLE;
+        }
+        String path = file.path().toString();
+        if (CACHE.matcher(path).matches() && emptyMounts == EmptyMounts.NONE) {
+            return Verdict.DISPENSABLE;
+        }
+        if (TEMPORARY.matcher(path).matches() && !DATABASE.matcher(path).matches()) {
+            return Verdict.GENERATED;
         }
         if (startUps.precedes(file.modified())) {
             // An entrypoint has copied it or changed its owner, or a client has brought it with its original time.

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Times are seconds since the container's creation. */
@@ -86,9 +87,27 @@ class ContainerLayerTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "/tmp/app.db, NONE, DATA",
+        "/tmp/kafka-logs/orders-0/00000000000000000000.log, NONE, DATA",
+        "/var/log/app/audit.sqlite, NONE, DATA",
+        "/tmp/uploads/report.pdf, NONE, GENERATED",
+        "/var/cache/ntfy/cache.db, SOME, DATA",
+        "/var/cache/man/index.db, NONE, DISPENSABLE"
+    })
+    void theNameOfADirectoryGivesNoDataUp(Path path, EmptyMounts emptyMounts, Verdict verdict) {
+        assertThat(ContainerLayer.isDispensable(path)).isFalse();
+        assertThat(new ContainerLayer(FIRST_RUN, emptyMounts)
+                        .judge(new LayerFile(path, true, 10, at(DAY), at(DAY), false)))
+                .isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
-                "/tmp/upload.db",
+                "/tmp/puppeteer_dev_chrome_profile-x/first_party_sets.db",
+                "/app/logs/20260601.log",
+                "/var/cache/nginx/1/ab",
                 "/var/run/nginx.pid",
                 "/root/.cache/index.sqlite",
                 "/root/.npm/_cacache/index",
