@@ -32,8 +32,14 @@ class NextcloudComposeIT {
             assertThat(site.initLocal("nextcloud"))
                     .contains("recipe nextcloud", "recipe compose.linuxserver", "recipe compose.other")
                     .doesNotContain("/run/redis");
-            String state =
-                    "stays; policies; running; owners; started db redis; cat compose.yaml; curl -fsS localhost:8080/kv/note";
+            site.sh("""
+                    sed -i '$a Require ip 10' html/.htaccess; sed -i '$a upload_max_filesize=16G' html/.user.ini
+                    printf '%s\\n' '#### DO NOT CHANGE ANYTHING ABOVE THIS LINE ####' 'Header set X-Below local' >> html/.htaccess
+                    """);
+            String state = """
+                    stays; policies; running; owners; started db redis; cat compose.yaml; curl -fsS localhost:8080/kv/note
+                    grep -h -e Require -e X-Below -e 16G html/.htaccess html/.user.ini
+                    """;
             String before = site.sh(state);
 
             // 26 has a manual step for nginx.
@@ -51,7 +57,8 @@ class NextcloudComposeIT {
             site.sh("sql cloud -e 'DROP TABLE oc_file_locks'");
             site.upgrade("project", "27.1.11 --again repaired", DONE);
             assertThat(site.sh(state)).isEqualTo(before);
-            assertThat(site.sh("curl -fsS localhost:8080/status.php")).contains("27.1.11");
+            assertThat(site.sh("curl -fsS localhost:8080/status.php; cat html/.htaccess"))
+                    .contains("27.1.11", "# release 27", "Require ip 10", "X-Below");
         }
     }
 

@@ -350,8 +350,7 @@ phases:
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.apps}", aside, "${rollout.id}", "${keep_apps}", "", "${reloads}/aside", "${hop.id}"]
         unless: [{run: [sh, -c, 'grep -qx "$0" "$1" || [ "$${2%%.*}" -ge "$${3%%.*}" ]', "${hop.id}", "${reloads}/aside", "${release.previous}", "${release.version}"]}]
       - title: merge local edits of .htaccess and .user.ini
-        when: {compose: ""}
-        run: ["${php}", "${script.web-config}", merge, "${root}", "${state.dir}/web-config/${hop.id}", "${releases}/${release.version}/nextcloud"]
+        run: ["${php}", "${script.web-config}", merge, "${root}", "${state.dir}/web-config/${hop.id}", "${releases}/${release.version}/nextcloud/"]
       - title: install the new release
         when: {compose: ""}
         run: [sh, "${script.install}", "${root}", "${releases}/${release.version}/nextcloud", "${php}", "${state.dir}"]
@@ -391,8 +390,7 @@ phases:
         run: ["${php}", "${root}/occ", maintenance:update:htaccess, --no-interaction]
         exit: any
       - title: keep local lines at the end of .htaccess
-        when: {compose: ""}
-        run: ["${php}", "${script.web-config}", append, "${root}", "${state.dir}/web-config/${hop.id}"]
+        run: ["${php}", "${script.web-config}", append, "${root}", "${state.dir}/web-config/${hop.id}", "${releases}/${release.version}/nextcloud/"]
   start:
     within: 5m
     do:
@@ -514,6 +512,7 @@ rollback:
         run: ["${php}", "${root}/occ", maintenance:mode, --on]
         until: [{run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"], expect: [^maintenance on$]}]
       - title: regenerate .htaccess
+        when: {compose: ""}
         run: ["${php}", "${root}/occ", maintenance:update:htaccess, --no-interaction]
         exit: any
       - title: keep local lines at the end of .htaccess

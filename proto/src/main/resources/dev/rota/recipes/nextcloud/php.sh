@@ -5,6 +5,8 @@ for word; do
   shift
   case $word in
     "$ROTA_ROOT" | "$ROTA_ROOT"/*) word=/var/www/html${word#"$ROTA_ROOT"} ;;
+    # The entrypoint spares the directory config.
+    "${0%/*}"/web-config/*) word=/var/www/html/config/rota-web-config/${word#*/web-config/} ;;
     "${ROTA_RELEASES:-/}"/*/nextcloud/*)
       word=${word#"$ROTA_RELEASES"/}
       place="staged ${word%%/*}" word=/usr/src/${word#*/}

@@ -3,7 +3,7 @@
 //   survey ROOT                 warns about edited files
 //   backup ROOT DIRECTORY       copies them for the backup
 //   merge ROOT COPIES RELEASE   installs the release's files with the local edits
-//   append ROOT COPIES          adds the local lines below the marker again, which Nextcloud drops when it generates that part
+//   append ROOT COPIES RELEASE  adds the local lines below the marker again, which Nextcloud drops when it generates that part
 //   restore ROOT COPIES RESTORED DUMP  restores them; backups of Rota's first release do not have them
 const FILES = ['.htaccess', '.user.ini'];
 const MARKER = '#### DO NOT CHANGE ANYTHING ABOVE THIS LINE ####';
