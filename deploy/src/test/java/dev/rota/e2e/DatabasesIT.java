@@ -244,6 +244,18 @@ class DatabasesIT {
         assertThat(sqlite(file, ".dump")).isEqualTo(before).contains("Käse");
     }
 
+    @Test
+    void nextcloudSharesItsSqliteFile() throws IOException, InterruptedException {
+        Path file = Files.createDirectories(directory.resolve("nextcloud/data")).resolve("owncloud.db");
+        sqlite(file, Tables.NEXTCLOUD.content("integer primary key") + "create table shop_orders (id int);");
+        backUpAndRestore(
+                Map.of("database", "sqlite", "database_name", file.toString()),
+                () -> sqlite(file, Tables.NEXTCLOUD.upgrade() + "insert into shop_orders values (7);"));
+        assertThat(sqlite(file, ".dump"))
+                .contains("Käse", "INSERT INTO shop_orders VALUES(7)")
+                .doesNotContain("oc_added");
+    }
+
     /** SQLite dumps what it can read, and ends with 0. */
     @Test
     void aDumpOfSqliteThatIsNotWholeIsNoBackup() throws IOException, InterruptedException {

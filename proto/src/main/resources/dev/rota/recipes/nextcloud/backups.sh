@@ -24,9 +24,8 @@ fi
 
 fail() { printf 'error: %s\n' "$*"; exit 1; }
 
-case $command-$type in
-  *-sqlite) ;; # the file is restored as a whole, with the data directory
-  restore-*) table_prefix=$(sh "$ROTA_PREFIX" "$restored/config" "$ROTA_CONFIG") ;;
+case $command in
+  restore) table_prefix=$(sh "$ROTA_PREFIX" "$restored/config" "$ROTA_CONFIG") ;;
   *) table_prefix=$(sh "$ROTA_PREFIX" "$ROTA_CONFIG") ;;
 esac || exit 1
 

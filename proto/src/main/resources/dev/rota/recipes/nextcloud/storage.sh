@@ -47,12 +47,8 @@ reconcile() {
 
 tables() {
   table_prefix=$(sh "$ROTA_PREFIX" "$ROTA_CONFIG") || exit 1
-  if [ "$type" != sqlite ]; then
-    database_inventory
   # Under Compose, the host's sqlite3 would leave files that the container's user cannot write.
-  elif [ -z "${ROTA_COMPOSE_SERVICE:-}" ]; then
-    database_inventory | sed "s/^data=foreign|\([^|]*\)|.*/data=uncovered|\1|not Nextcloud's, but restored with its SQLite file/"
-  fi
+  if [ "$type" != sqlite ] || [ -z "${ROTA_COMPOSE_SERVICE:-}" ]; then database_inventory; fi
 }
 
 if [ "$command" = inventory ]; then
