@@ -95,6 +95,18 @@ answers 'SELECT file FROM shop_links;' 1
 inventory 'data=restored|database shared,data=uncovered|tables shared.shop_*'
 drop shop_links oc_files
 
+if [ "$type" = postgresql ]; then
+  scene='a publication'
+  table oc_files && table shop_orders
+  sql 'SET client_min_messages = error; CREATE PUBLICATION feed FOR TABLE oc_files; CREATE PUBLICATION orders FOR TABLE shop_orders;'
+  inventory 'data=foreign|tables shared.shop_*,data=restored|database shared,data=uncovered|publication feed'
+  database_dump dump
+  is "$(database_restore dump)" 'warning: set up the publication feed and its subscribers again'
+  answers "SELECT tablename FROM pg_publication_tables WHERE pubname = 'orders';" shop_orders
+  sql 'DROP PUBLICATION feed, orders;'
+  drop oc_files shop_orders
+fi
+
 scene='known names'
 table_prefix='' ROTA_ROOT=$PWD/mattermost ROTA_RELEASES=$PWD/releases
 # shellcheck source=/dev/null

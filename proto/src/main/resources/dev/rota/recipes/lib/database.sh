@@ -130,7 +130,9 @@ database_dump() (
 database_restore() {
   require_dump "$1"
   "${type}_restore" "$1" "${2:-}" "${3:-}" || return
-  listed unknown | awk -F '\t' '$2 == "TABLE" { print "warning: the table " $4 " is not known to belong to the product, and was not restored" }'
+  listed 'unknown|foreign' | awk -F '\t' '
+    $1 == "unknown" && $2 == "TABLE" { print "warning: the table " $4 " is not known to belong to the product, and was not restored" }
+    $2 == "PUBLICATION" && $6 == "tied" { print "warning: set up the publication " $4 " and its subscribers again" }'
 }
 
 require_dump() {
@@ -230,6 +232,7 @@ database_inventory() (
       seen[state, group]
     }
     $1 == "own" { tables += $2 == "TABLE"; next }
+    $2 == "PUBLICATION" && $6 == "tied" { lines = lines "data=uncovered|publication " $4 "|its subscribers are not rolled back, and need a new copy afterwards\n"; next }
     $6 == "tied" { report("uncovered", $4 " is not restored, but relies on tables that are"); next }
     $2 != "TABLE" { next }
     whole != "" { report("uncovered", "not known to belong to the product, but restored with its volume"); next }
@@ -280,6 +283,8 @@ postgresql_listing() {
     FROM ($postgresql_catalog) o JOIN pg_namespace ON oid = namespace
     UNION ALL SELECT ARRAY['SCHEMA', '-', nspname::text, oid::text, '', '', ''] FROM pg_namespace
       WHERE nspname <> ALL (current_schemas(false)) AND nspname !~ '^(pg_|information_schema)'
+    UNION ALL SELECT ARRAY['PUBLICATION', '-', pubname::text, '', '', '', string_agg(pg_class.oid::text, ',')] FROM pg_publication_tables
+      JOIN pg_namespace ON nspname = schemaname JOIN pg_class ON (relnamespace, relname) = (pg_namespace.oid, tablename) GROUP BY pubname
   ) l (fields) ORDER BY fields;"
 }
 
@@ -319,7 +324,7 @@ postgresql_filter='
   /^-- (Data for )?Name: .*; Type: .*; Schema: / {
     split($0, part, /Name: |; Type: |; Schema: |; Owner: /)
     if (part[3] == "ACL") sub(/^[A-Z]+ (TABLE )?/, "", part[2])
-    if (part[3] != "COMMENT") skip = is_other(part[4] "." part[2])
+    if (part[3] != "COMMENT") skip = part[3] ~ /^(PUBLICATION|SUBSCRIPTION)/ || is_other(part[4] "." part[2])
   }
   part[3] == "INDEX" && /^CREATE (UNIQUE )?INDEX / { table = $0; sub(/ USING .*/, "", table); sub(/.* ON (ONLY )?/, "", table); skip = is_other(table) }
   /^-- PostgreSQL database dump complete/ { skip = 0 }
