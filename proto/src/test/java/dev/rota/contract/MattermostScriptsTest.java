@@ -94,7 +94,11 @@ class MattermostScriptsTest {
             {~    "A": "b&c"~} | false
             """)
     void onlyAFileAsTheServerSavesItIsActive(String lines, boolean active) throws IOException, InterruptedException {
-        assertThat(isActive(lines.replace('~', '\n'))).isEqualTo(active);
+        String json = lines.replace('~', '\n');
+        assertThat(isActive(json)).as("an editor can write the same form").isFalse();
+
+        serve(json, "");
+        assertThat(isActive(json)).isEqualTo(active);
     }
 
     @ParameterizedTest
@@ -109,16 +113,20 @@ class MattermostScriptsTest {
             """)
     void withATokenTheRunningConfigurationMustAgree(String running, String environment, boolean active)
             throws IOException, InterruptedException {
-        configure("{}", environment);
-        chat.program("setpriv", "shift 6; exec \"$@\"");
-        chat.program("curl", "grep -q 'Bearer t0ken' && cat '" + chat.text("running", running) + "'");
-        chat.variable("TOKEN", "t0ken");
+        serve(running, environment);
 
         assertThat(isActive("""
                 {
                     "A": {"On": true, "Size": 5, "List": ["x"], "Key": "k"},
                     "B": {"On": false}
                 }""")).isEqualTo(active);
+    }
+
+    private void serve(String running, String environment) throws IOException, InterruptedException {
+        configure("{}", environment);
+        chat.program("setpriv", "shift 6; exec \"$@\"");
+        chat.program("curl", "grep -q 'Bearer t0ken' && cat '" + chat.text("running", running) + "'");
+        chat.variable("TOKEN", "t0ken");
     }
 
     /** Whether the status accepts that text, written in place. */

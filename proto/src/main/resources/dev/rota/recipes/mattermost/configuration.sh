@@ -42,6 +42,6 @@ case $1 in
     [ "$rest" = 0 ] || fail "$2 is not valid JSON"
     ;;
   status)
-    if has_servers_form "$2" && { [ -z "${TOKEN:-}" ] || matches_server "$2" "$3"; }; then echo "active=$2"; fi
+    if [ -n "${TOKEN:-}" ] && has_servers_form "$2" && matches_server "$2" "$3"; then echo "active=$2"; fi
     ;;
 esac
