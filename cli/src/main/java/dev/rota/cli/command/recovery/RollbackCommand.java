@@ -97,7 +97,8 @@ public final class RollbackCommand extends RecoveryCommand {
             }
         }
         show(advice);
-        return advice.getService().equals("down") ? ExitCode.HELD : ExitCode.DONE;
+        boolean serves = !advice.getService().equals("down") && advice.getFailingNodesCount() == 0;
+        return serves ? ExitCode.DONE : ExitCode.HELD;
     }
 
     /** An operator who has just reloaded or reconfigured probably wants to undo that, and does not expect a downgrade. */

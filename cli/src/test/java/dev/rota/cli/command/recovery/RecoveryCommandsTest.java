@@ -78,6 +78,16 @@ class RecoveryCommandsTest {
         assertThat(changes()).containsExactly("ROLLBACK_ALL");
     }
 
+    @Test
+    void aRollbackWhoseNodesFailTheirSmokeTestsNeedsAnOperator() {
+        rota.operator.recoveries(
+                trouble(UNDO),
+                DONE.toBuilder().setService("degraded").addFailingNodes("n1").build());
+        rota.operator.rollout(in("rolled-back"));
+
+        assertThat(rota.line("rollback chat --yes").exitCode()).isEqualTo(7);
+    }
+
     @ParameterizedTest
     @CsvSource({
         "rollback chat --yes, 3",

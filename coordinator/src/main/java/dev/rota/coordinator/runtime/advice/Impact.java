@@ -9,8 +9,12 @@ import dev.rota.coordinator.runtime.advice.model.Situation;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Whether users are affected by a cluster's trouble. */
-public record Impact(Service service, String sentence) {
+/**
+ * Whether users are affected by a cluster's trouble.
+ *
+ * @param failingNodes those that are in service and fail their smoke tests
+ */
+public record Impact(Service service, String sentence, List<String> failingNodes) {
     /** The state of the service as a whole. */
     public enum Service {
         SERVING,
@@ -21,24 +25,27 @@ public record Impact(Service service, String sentence) {
 
     static Impact of(Situation s) {
         String nodes = nodes(s);
+        List<String> failing = s.failingSmokeTests();
         if (s.survey().probeFailure().isPresent()) {
             return new Impact(
                     Service.DOWN,
                     "the service is down: " + nodes + ", and the outside probe fails ("
-                            + s.survey().probeFailure().get() + ")");
+                            + s.survey().probeFailure().get() + ")",
+                    failing);
         }
         // A node that only the record has as out of service may have been returned manually.
         boolean allSeenFailing = s.nodes().allMatch(node -> s.seen(node).isPresent() && !s.healthy(node));
         if (allSeenFailing || s.has(DiagnosticCode.QUORUM_LOST)) {
-            return new Impact(Service.DOWN, "the service is down: " + nodes);
+            return new Impact(Service.DOWN, "the service is down: " + nodes, failing);
         }
         if (s.nodes().noneMatch(s::inService)) {
-            return new Impact(Service.UNKNOWN, "it is not known whether users are affected: " + nodes);
+            return new Impact(Service.UNKNOWN, "it is not known whether users are affected: " + nodes, failing);
         }
-        if (!s.failingSmokeTests().isEmpty() || groupIsDown(s) || s.has(HoldCode.MEMBERS_DISAGREE)) {
-            return new Impact(Service.DEGRADED, "users may be affected: " + nodes);
+        if (!failing.isEmpty() || groupIsDown(s) || s.has(HoldCode.MEMBERS_DISAGREE)) {
+            return new Impact(Service.DEGRADED, "users may be affected: " + nodes, failing);
         }
-        return new Impact(s.allInService() ? Service.SERVING : Service.DEGRADED, "the service is up: " + nodes);
+        return new Impact(
+                s.allInService() ? Service.SERVING : Service.DEGRADED, "the service is up: " + nodes, failing);
     }
 
     private static String nodes(Situation s) {

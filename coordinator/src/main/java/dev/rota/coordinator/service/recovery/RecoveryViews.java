@@ -22,6 +22,7 @@ public final class RecoveryViews {
                 .addAllWarnings(advice.warnings())
                 .setService(label(advice.impact().service()))
                 .setImpact(advice.impact().sentence())
+                .addAllFailingNodes(advice.impact().failingNodes())
                 .setRolledBack(rollbacks.complete());
         rollbacks
                 .upgrade()

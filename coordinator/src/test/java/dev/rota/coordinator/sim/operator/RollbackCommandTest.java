@@ -227,9 +227,10 @@ class RollbackCommandTest {
             slow n1       | the service is up: 3 of 3 nodes in service, smoke tests have no result on n1
             """)
     void itsLastLineRestsOnFreshSmokeTests(String fault, String impact) {
-        after(
-                "downgrade",
-                "fail start FAILS_BEFORE_EFFECT; up; settle; " + ROLLBACK + "; " + fault,
-                s -> assertThat(s.session().advice().getImpact()).isEqualTo(impact));
+        after("downgrade", "fail start FAILS_BEFORE_EFFECT; up; settle; " + ROLLBACK + "; " + fault, s -> {
+            assertThat(s.session().advice().getImpact()).isEqualTo(impact);
+            assertThat(s.session().advice().getFailingNodesList().contains("n1"))
+                    .isEqualTo(fault.startsWith("fail-smoke"));
+        });
     }
 }
