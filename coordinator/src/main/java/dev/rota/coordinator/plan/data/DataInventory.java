@@ -124,6 +124,11 @@ public final class DataInventory {
                 .findFirst();
     }
 
+    /** The places that a stop of these nodes would drop. */
+    public static List<DataPlace> transientIn(Collection<NodeObservation> nodes, Set<String> accepted) {
+        return unaccepted(reported(nodes), State.TRANSIENT, accepted);
+    }
+
     public static boolean restores(Plan plan) {
         return !plan.nodesWith(Phase.RESTORE).isEmpty();
     }

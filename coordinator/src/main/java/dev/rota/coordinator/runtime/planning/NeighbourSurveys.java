@@ -4,6 +4,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.MonitoringInputs;
 import dev.rota.coordinator.plan.PlanInputs;
@@ -61,12 +62,23 @@ public final class NeighbourSurveys {
         List<CompletableFuture<PlanInputs>> surveys = new ArrayList<>();
         for (Inventory.Cluster listed : inventory.clusters()) {
             if (listed.nodeNames().stream().anyMatch(others::contains)) {
-                surveys.add(survey(config.cluster(listed.name())));
+                Set<String> accepted = state.get().registry().acceptedData(listed.name());
+                surveys.add(survey(config.cluster(listed.name())).thenCompose(in -> spared(in, others, accepted)));
             }
         }
         return CompletableFuture.allOf(surveys.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> new SharedHosts(
                         beside, surveys.stream().map(CompletableFuture::join).toList()));
+    }
+
+    /** Fails if one of the stopped nodes would lose data that nobody has given up. */
+    private static CompletableFuture<PlanInputs> spared(PlanInputs in, Set<String> stopped, Set<String> accepted) {
+        List<NodeObservation> seen = in.observations().values().stream()
+                .filter(o -> stopped.contains(o.node()))
+                .toList();
+        return DataAcceptance.ofNeighbours(in.cluster().name(), seen, accepted)
+                .map(CompletableFuture::<PlanInputs>failedFuture)
+                .orElseGet(() -> CompletableFuture.completedFuture(in));
     }
 
     private CompletableFuture<PlanInputs> survey(Inventory.Cluster cluster) throws Refusal {

@@ -128,6 +128,26 @@ class DataInventoryTest {
     }
 
     @Test
+    void aPatchAsksAboutTheOtherProductsOfItsHosts() {
+        with("shared-hosts", "transient", s -> {
+            assertThat(s.output("rota patch depot --apply")).contains(ACCEPT).endsWith("[DATA_NOT_ACCEPTED]");
+
+            s.run(ACCEPT, "rota patch depot --apply", "settle");
+            assertThat(s.rollouts()).containsExactly("depot-1 succeeded");
+        });
+    }
+
+    @Test
+    void anAnswerOutlastsAPause() {
+        with("restore", "transient", s -> {
+            s.run(ACCEPT, UPGRADE, "until undrain", "rota rollouts pause shop", "settle");
+            s.run("rota rollouts resume shop", "settle");
+
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+        });
+    }
+
+    @Test
     void transientDataCountsWhenThePlanIsApplied() {
         with("restore", "left", s -> {
             s.run("rota restart shop");
