@@ -36,9 +36,9 @@ class EjabberdSessionsIT {
         try (var scene = new Scene<>(directory, EjabberdProduct::new, 2, Optional.empty(), 1)) {
             scene.startWithReleases();
             scene.rota().importNotes();
-            try (Client alice = new Client(scene, "n1", "alice");
-                    Client bob = new Client(scene, "n2", "bob");
-                    Client carol = new Client(scene, "n2", "carol")) {
+            try (Client alice = Client.register(scene, "n1", "alice");
+                    Client bob = Client.register(scene, "n2", "bob");
+                    Client carol = Client.register(scene, "n2", "carol")) {
                 create(alice, "shared");
                 bob.ask(JOIN.formatted("shared", "bob", PASSWORD), "About shared");
                 create(alice, "alone");
@@ -67,6 +67,13 @@ class EjabberdSessionsIT {
                         <item><note xmlns='urn:rota'/></item></publish></pubsub></iq>""", "id='pep'");
                 assertThat(modeOfUpgrade(scene)).isEqualTo("full-stop");
             }
+
+            scene.apply(scene.plan("23.04"), Scene.DONE);
+            Client.register(scene, "n2", "dave").close();
+            scene.apply(scene.planned("plan", "chat", "--rollback-of", "chat"), Scene.DONE);
+            scene.assertRuns("23.01");
+            // The account is from after the upgrade.
+            new Client(scene.product().places().named("n1"), "dave").close();
         }
     }
 
@@ -90,7 +97,7 @@ class EjabberdSessionsIT {
                 "About " + room);
     }
 
-    /** A new account's session on one node, without stream management. */
+    /** An account's session on one node, without stream management. */
     private static final class Client implements AutoCloseable {
         private static final String STREAM = """
                 <stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='localhost'>""";
@@ -98,7 +105,8 @@ class EjabberdSessionsIT {
         private final String user;
         private final Socket socket;
 
-        Client(Scene<EjabberdProduct> scene, String name, String user) throws IOException, InterruptedException {
+        static Client register(Scene<EjabberdProduct> scene, String name, String user)
+                throws IOException, InterruptedException {
             Node node = scene.product().places().named(name);
             try (Churn api = new Churn(scene, List.of(node.api()), Map.of())) {
                 api.send(
@@ -106,6 +114,10 @@ class EjabberdSessionsIT {
                         "/register",
                         "{\"user\":\"%s\",\"host\":\"localhost\",\"password\":\"secret\"}".formatted(user));
             }
+            return new Client(node, user);
+        }
+
+        Client(Node node, String user) throws IOException {
             this.user = user;
             this.socket = new Socket(InetAddress.getLoopbackAddress(), node.c2s());
             socket.setSoTimeout((int) Scene.LONG.toMillis());

@@ -20,11 +20,12 @@ final class HazardReader {
     }
 
     private static Optional<Recipe.Hazard> hazard(YamlMap map) {
-        map.allowOnly("release", "when", "why");
+        map.allowOnly("release", "when", "why", "keeps_data");
         Optional<Version> release = PathReader.version(map.require("release"));
         SortedMap<String, String> when = map.get("when").map(HazardReader::when).orElseGet(TreeMap::new);
         String why = map.require("why").word();
-        return release.map(r -> new Recipe.Hazard(r, when, why));
+        boolean keepsData = map.get("keeps_data").map(YamlNode::bool).orElse(false);
+        return release.map(r -> new Recipe.Hazard(r, when, why, keepsData));
     }
 
     static Recipe.HopEvidence evidence(YamlNode node) {

@@ -826,8 +826,9 @@ public record Recipe(
      * A release whose change to shared data breaks nodes of the previous release.
      *
      * @param when the cluster facts under which it applies, keyed as for {@code --assume}; an unknown fact matches
+     * @param keepsData it only keeps the two releases from running together, and leaves the stored data as it is
      */
-    public record Hazard(Version release, SortedMap<String, String> when, String why) {}
+    public record Hazard(Version release, SortedMap<String, String> when, String why, boolean keepsData) {}
 
     /**
      * A manual step. The rollout waits until an operator confirms it.

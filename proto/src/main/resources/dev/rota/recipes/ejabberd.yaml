@@ -46,29 +46,29 @@ hazards:
   - {release: "25.10", when: {old_hats: "yes"}, why: "converts the hats of room members, so older releases cannot open those rooms"}
   - {release: "26.01", why: "changes the record of roster items that nodes send each other, so roster pushes between old and new nodes fail"}
   # A PEP notification carries a function, which only a node with the same compiled mod_pubsub can call. 23.10, 25.03 and 26.01 change it too.
-  - {release: "19.08", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "19.09", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "20.01", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "20.04", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "20.07", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "20.12", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "21.01", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "21.04", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "21.07", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "21.12", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "22.05", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "22.10", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "23.01", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "23.04", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "24.02", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "24.06", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "24.10", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "24.12", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "25.07", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "25.08", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "25.10", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "26.07", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
-  - {release: "26.09", when: {pep: "yes"}, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "19.08", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "19.09", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "20.01", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "20.04", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "20.07", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "20.12", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "21.01", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "21.04", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "21.07", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "21.12", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "22.05", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "22.10", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "23.01", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "23.04", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "24.02", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "24.06", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "24.10", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "24.12", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "25.07", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "25.08", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "25.10", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "26.07", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
+  - {release: "26.09", when: {pep: "yes"}, keeps_data: true, why: "changes mod_pubsub, so old and new nodes lose PEP notifications"}
 # A defect of one release, which a full stop does not avoid: 25.10 looks for stored rooms in the database of mod_muc's ram_db_type.
 manual:
   - to: "25.10"

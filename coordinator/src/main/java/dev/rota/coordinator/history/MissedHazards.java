@@ -46,9 +46,14 @@ public final class MissedHazards {
         this.hazards = recipe.map(Recipe::hazards).orElse(List.of());
     }
 
-    /** Describes the hazard that a hop passes although it is soft. */
+    /** Describes the hazard to the data that a hop passes although it is soft. */
     public Optional<String> of(Plan plan, PlannedHop hop) {
-        return hop.mode() == Mode.SOFT ? passed(plan, hop) : Optional.empty();
+        return hop.mode() == Mode.SOFT ? passed(plan, hop, false) : Optional.empty();
+    }
+
+    /** The same for a hazard that leaves the data as it is, and so is no obstacle to a rollback. */
+    public Optional<String> unmixable(Plan plan, PlannedHop hop) {
+        return hop.mode() == Mode.SOFT ? passed(plan, hop, true) : Optional.empty();
     }
 
     /** What a rehearsal has found against a rollback that keeps the data, if the hop's plan allows one. */
@@ -61,14 +66,17 @@ public final class MissedHazards {
                         .map(Reason::sentence));
     }
 
-    private Optional<String> passed(Plan plan, PlannedHop hop) {
+    private Optional<String> passed(Plan plan, PlannedHop hop, boolean keepsData) {
         if (!(plan.operation() instanceof Operation.Upgrade)) {
             return Optional.empty();
         }
         SortedMap<String, String> facts = new TreeMap<>(plan.evidence().assumed());
         facts.putAll(plan.evidence().detected());
         facts.put(FactValues.APPLY_SQL, plan.runsSql(hop) ? "yes" : "no");
-        return SchemaHazards.first(hazards, hop.from(), hop.to(), facts).map(h -> h.release() + " " + h.why());
+        return SchemaHazards.all(hazards, hop.from(), hop.to(), facts)
+                .filter(h -> h.keepsData() == keepsData)
+                .findFirst()
+                .map(h -> h.release() + " " + h.why());
     }
 
     /** The evidence from production against a hop, newest first. */
@@ -185,7 +193,7 @@ public final class MissedHazards {
         Plan plan = r.plan();
         return finding(r, hop).isPresent()
                 || noLongerSoft(plan, hop)
-                || (passed(plan, hop).isPresent()
+                || (passed(plan, hop, false).isPresent()
                         && (hop.mode() == Mode.SOFT
                                 || !RollbackFeasibility.of(plan, hop)
                                         .upgradedBefore()

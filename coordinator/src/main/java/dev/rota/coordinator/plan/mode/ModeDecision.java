@@ -24,8 +24,9 @@ import java.util.Optional;
  * Chooses soft or full-stop mode. The first matching rule decides.
  *
  * @param reasons the evaluated rules, ending with the deciding one
+ * @param keepsData only a hazard that leaves the stored data as it is keeps the hop from being soft
  */
-public record ModeDecision(Mode mode, List<Reason> reasons) {
+public record ModeDecision(Mode mode, List<Reason> reasons, boolean keepsData) {
 
     /**
      * Chooses the mode of a hop.
@@ -54,14 +55,19 @@ public record ModeDecision(Mode mode, List<Reason> reasons) {
             Reason reason = rule.look(in, request, hop);
             looked.add(reason);
             if (reason.decided()) {
-                return new ModeDecision(Mode.FULL_STOP, List.copyOf(looked));
+                return new ModeDecision(Mode.FULL_STOP, List.copyOf(looked), false);
             }
         }
         boolean stops = notes.stops() && !review.cleared();
         Reason procedure = procedure(in, hop, target, notes, stops);
         boolean soft = softlyReleased(target) || in.recipe().procedure().soft(hop.change(), stops);
+        Optional<Reason> unmixable = SchemaHazards.listed(in, hop, notes, sql, true);
+        if (soft && unmixable.isPresent()) {
+            looked.set(looked.size() - 1, unmixable.get());
+            return new ModeDecision(Mode.FULL_STOP, List.copyOf(looked), true);
+        }
         looked.add(soft && review.cleared() ? review.clearance(notes) : procedure);
-        return new ModeDecision(soft ? Mode.SOFT : Mode.FULL_STOP, List.copyOf(looked));
+        return new ModeDecision(soft ? Mode.SOFT : Mode.FULL_STOP, List.copyOf(looked), false);
     }
 
     private static boolean softlyReleased(Release target) {

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds schema changes that would break nodes still running the previous release. */
 public final class SchemaHazards {
@@ -21,30 +22,32 @@ public final class SchemaHazards {
     private SchemaHazards() {}
 
     static Reason find(PlanInputs in, Hop hop, HopNotes notes, SqlSchedule sql) {
+        return listed(in, hop, notes, sql, false)
+                .or(() -> SqlRenames.find(notes))
+                .or(sql::hazard)
+                .orElseGet(() -> new Reason(
+                        Code.SCHEMA_HAZARD, "no known schema change breaks nodes that run " + hop.from(), false));
+    }
+
+    /** The recipe's first hazard of the hop, among those that keep the data or among the others. */
+    static Optional<Reason> listed(PlanInputs in, Hop hop, HopNotes notes, SqlSchedule sql, boolean keepsData) {
         SortedMap<String, String> facts = new TreeMap<>(notes.assumed());
         facts.put(FactValues.APPLY_SQL, sql.complete() ? "yes" : "no");
-        Optional<Hazard> hazard = first(in.recipe().hazards(), hop.from(), hop.to(), facts);
-        return hazard.map(h -> new Reason(
+        return all(in.recipe().hazards(), hop.from(), hop.to(), facts)
+                .filter(h -> h.keepsData() == keepsData)
+                .findFirst()
+                .map(h -> new Reason(
                         Code.SCHEMA_HAZARD,
                         h.release() + " " + h.why() + condition(h, facts)
                                 + (h.when().containsKey(FactValues.APPLY_SQL)
                                         ? sql.shortfall().map(why -> "; " + why).orElse("")
                                         : ""),
-                        true))
-                .orElseGet(() -> SqlRenames.find(notes)
-                        .or(sql::hazard)
-                        .orElseGet(() -> new Reason(
-                                Code.SCHEMA_HAZARD,
-                                "no known schema change breaks nodes that run " + hop.from(),
-                                false)));
+                        true));
     }
 
-    /** The first hazard between two releases that the facts do not rule out. */
-    public static Optional<Hazard> first(
-            List<Hazard> hazards, Version from, Version to, SortedMap<String, String> facts) {
-        return hazards.stream()
-                .filter(h -> between(h.release(), from, to) && mayHold(h.when(), facts))
-                .findFirst();
+    /** The hazards between two releases that the facts do not rule out. */
+    public static Stream<Hazard> all(List<Hazard> hazards, Version from, Version to, SortedMap<String, String> facts) {
+        return hazards.stream().filter(h -> between(h.release(), from, to) && mayHold(h.when(), facts));
     }
 
     /** Whether the hop reaches or crosses that release. */

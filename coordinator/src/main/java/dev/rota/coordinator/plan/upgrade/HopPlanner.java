@@ -341,8 +341,8 @@ final class HopPlanner {
                 hop.scripts(),
                 hop.change() == Change.DOWNGRADE,
                 target.artifact(),
-                RollbackNotes.of(in, hop, decision.mode(), read, own, obstacle, converts),
-                RollbackPaths.of(in, hop, decision.mode(), planned, estimates, obstacle, converts),
+                RollbackNotes.of(in, hop, decision, read, own, obstacle, converts),
+                RollbackPaths.of(in, hop, decision, planned, estimates, obstacle, converts),
                 Optional.empty()));
         return Optional.empty();
     }

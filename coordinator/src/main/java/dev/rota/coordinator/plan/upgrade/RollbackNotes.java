@@ -15,6 +15,7 @@ import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.layout.Estimates;
 import dev.rota.coordinator.plan.mode.HopNotes;
+import dev.rota.coordinator.plan.mode.ModeDecision;
 import dev.rota.coordinator.plan.path.Hop;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Scope;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility.Verdict;
@@ -34,7 +35,14 @@ final class RollbackNotes {
 
     /** The notes for a hop with these batches. {@code obstacle} is why its old release cannot be reinstalled, or empty. */
     static List<RollbackNote> of(
-            PlanInputs in, Hop hop, Mode mode, HopNotes notes, List<Batch> batches, String obstacle, boolean converts) {
+            PlanInputs in,
+            Hop hop,
+            ModeDecision decision,
+            HopNotes notes,
+            List<Batch> batches,
+            String obstacle,
+            boolean converts) {
+        Mode mode = decision.mode();
         Recipe recipe = in.recipe();
         boolean kept = !converts && RollbackPaths.keepsData(recipe, hop.scripts());
         RollbackNotes u = new RollbackNotes();
@@ -62,7 +70,7 @@ final class RollbackNotes {
                 RollbackPaths.of(
                         recipe,
                         hop,
-                        mode,
+                        decision,
                         Optional.empty(),
                         new Estimates(recipe, Map.of(), recipe.gate()),
                         "",

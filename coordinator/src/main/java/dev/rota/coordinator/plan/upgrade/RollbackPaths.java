@@ -10,7 +10,9 @@ import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.RollbackPath;
 import dev.rota.coordinator.plan.PlanInputs;
+import dev.rota.coordinator.plan.layout.BatchLayout;
 import dev.rota.coordinator.plan.layout.Estimates;
+import dev.rota.coordinator.plan.mode.ModeDecision;
 import dev.rota.coordinator.plan.path.Hop;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,7 @@ public final class RollbackPaths {
     static RollbackPath of(
             PlanInputs in,
             Hop hop,
-            Mode mode,
+            ModeDecision decision,
             List<PlannedHop> before,
             Estimates estimates,
             String obstacle,
@@ -39,7 +41,7 @@ public final class RollbackPaths {
         Optional<Release.ArtifactRef> artifact = before.isEmpty()
                 ? in.release(hop.from()).map(Release::artifact)
                 : Optional.of(before.get(before.size() - 1).artifact());
-        RollbackPath path = of(recipe, hop, mode, artifact, estimates, obstacle, converts);
+        RollbackPath path = of(recipe, hop, decision, artifact, estimates, obstacle, converts);
         return new RollbackPath(
                 withDrain(in, path.steps(), estimates),
                 artifact,
@@ -53,12 +55,15 @@ public final class RollbackPaths {
     static RollbackPath of(
             Recipe recipe,
             Hop hop,
-            Mode mode,
+            ModeDecision decision,
             Optional<Release.ArtifactRef> artifact,
             Estimates estimates,
             String obstacle,
             boolean converts) {
+        Mode mode = decision.mode();
         boolean kept = !converts && keepsData(recipe, hop.scripts());
+        // In a soft hop, nodes of the old release would use what the new one writes.
+        boolean asIfSoft = decision.keepsData() && (recipe.dataShared() || BatchLayout.joins(recipe));
         boolean downgrades = recipe.downgradeAllowed(hop.from(), hop.to());
         boolean whileMixed =
                 !converts && !downgrades && recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT;
@@ -70,7 +75,7 @@ public final class RollbackPaths {
                         .filter(s -> !kept || s.phase() != Phase.RESTORE)
                         .toList(),
                 artifact,
-                !converts && (kept || downgrades || (recipe.dataShared() && mode == Mode.SOFT)),
+                !converts && (kept || downgrades || asIfSoft || (recipe.dataShared() && mode == Mode.SOFT)),
                 whileMixed,
                 obstacle,
                 converts && mode == Mode.SOFT,

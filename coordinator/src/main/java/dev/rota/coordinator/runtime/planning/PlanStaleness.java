@@ -105,6 +105,7 @@ final class PlanStaleness {
                                                 .isPresent()))
                 .flatMap(hop -> missed
                         .of(upgrade, hop)
+                        .or(() -> missed.unmixable(plan, hop))
                         .or(() ->
                                 plan.rollbackOf().flatMap(state.get()::rollout).flatMap(r -> outgrown(r, hop, missed)))
                         .stream())

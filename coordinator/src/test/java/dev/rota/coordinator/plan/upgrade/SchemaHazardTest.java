@@ -128,7 +128,16 @@ class SchemaHazardTest {
         Situation chat = noted(from, to).assume("storage", "mnesia").assume("old_hats", "no");
 
         assertThat(chat.plan().mode()).isEqualTo(Mode.SOFT);
-        assertThat(chat.assume("pep", "yes").plan().mode()).isEqualTo(withPep);
+        Plan plan = chat.assume("pep", "yes").plan();
+        assertThat(plan.mode()).isEqualTo(withPep);
+        assertThat(RollbackFeasibility.afterEachBatch(plan)).containsOnly(Reversibility.REVERSIBLE);
+    }
+
+    @Test
+    void aHazardToTheDataOutweighsOneThatKeepsIt() {
+        Plan plan = noted("23.10", "24.02").assume("pep", "yes").plan();
+
+        assertThat(RollbackFeasibility.afterEachBatch(plan)).endsWith(Reversibility.WITH_RESTORE);
     }
 
     @Test
