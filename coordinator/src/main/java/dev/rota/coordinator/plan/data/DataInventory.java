@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.inventory.DataPlace;
 import dev.rota.coordinator.domain.inventory.DataPlace.State;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.plan.ComposeProject;
@@ -129,8 +130,10 @@ public final class DataInventory {
         return unaccepted(reported(nodes), State.TRANSIENT, accepted);
     }
 
+    /** In an upgrade, the phase {@code restore} only adapts a node to the migrated data. */
     public static boolean restores(Plan plan) {
-        return !plan.nodesWith(Phase.RESTORE).isEmpty();
+        return !(plan.operation() instanceof Operation.Upgrade)
+                && !plan.nodesWith(Phase.RESTORE).isEmpty();
     }
 
     private static List<DataPlace> surveyed(Plan plan, Map<String, NodeObservation> view) {
