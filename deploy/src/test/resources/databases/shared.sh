@@ -104,7 +104,13 @@ if [ "$type" = postgresql ]; then
   is "$(database_restore dump)" 'warning: set up the publication feed and its subscribers again'
   answers "SELECT tablename FROM pg_publication_tables WHERE pubname = 'orders';" shop_orders
   sql 'DROP PUBLICATION feed, orders;'
-  drop oc_files shop_orders
+
+  scene='a foreign key of another role'
+  sql 'CREATE ROLE cloud; ALTER TABLE oc_files OWNER TO cloud; ALTER TABLE shop_orders ADD CONSTRAINT file FOREIGN KEY (id) REFERENCES oc_files (id);'
+  database_require_restorable
+  is "$(PGOPTIONS='-c role=cloud' && export PGOPTIONS && database_require_restorable | grep -o 'under .*;')" \
+    "under the foreign key file on shop_orders of the role $(sql 'SELECT current_user;');"
+  drop shop_orders oc_files
 fi
 
 scene='known names'

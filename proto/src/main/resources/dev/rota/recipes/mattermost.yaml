@@ -253,6 +253,9 @@ phases:
         unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
       - title: the database can be dumped
         run: [sh, "${script.database}", check, "${database}", "${database_name}", "${database_password}", "${release.version}"]
+      - title: no other role's object prevents the restore
+        when: {hop.restore: .+}
+        run: [sh, "${script.database}", restorable, "${database}", "${database_name}", "${database_password}"]
       - title: the database is the server's, and can be migrated and restored
         when: {check_database: "(?i)(?!(no|false|off)$).*"}
         run: [sh, "${script.preflight}", "${database}", "${database_name}", "${database_password}", "${url}", "${release.version}", "${release.previous}"]

@@ -246,6 +246,9 @@ phases:
         unless: [{run: [test, -z, "${hop.backup}"]}]
       - title: the database can be dumped
         run: [sh, "${script.backups}", dumpable, "${database}", "${database_name}", "${database_password}"]
+      - title: the database can be restored
+        when: {hop.restore: .+}
+        run: [sh, "${script.backups}", restorable, "${database}", "${database_name}", "${database_password}"]
       - title: the new release supports the database server
         run: [sh, "${script.backups}", supported, "${database}", "${database_name}", "${database_password}", "${release.version}"]
         unless: [{run: ["${php}", -r, 'exit((int) ((int) $argv[1] > (int) $argv[2]));', --, "${release.version}", "${release.previous}"]}]

@@ -104,6 +104,7 @@ postgresql_dump() { postgresql_archive database_dump "$dump" ${archived:+--compr
 postgresql_restorable() {
   pg_restore --list "$dump" >/dev/null || fail "pg_restore cannot read $dump: install the package postgresql-client-$major"
   postgresql_may_restore
+  database_require_restorable
 }
 
 postgresql_may_restore() {

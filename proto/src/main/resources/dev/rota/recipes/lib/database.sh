@@ -239,7 +239,7 @@ database_inventory() (
     $1 == "unknown" { report("uncovered", "not known to belong to the product, so a rollback does not restore " $4); next }
     { foreign[NR] = $0 }
     END {
-      for (n = 1; n <= NR; n++) if (n in foreign) { $0 = foreign[n]; report("foreign", "such as " $4) }
+      for (n = 1; n <= NR; n++) if (n in foreign) { $0 = foreign[n]; report("foreign", "such as " ($3 ~ /^(public)?$/ ? "" : $3 ".") $4) }
       print "data=" (tables ? "restored" : "uncovered") "|database " ENVIRON["NAME"] "|" (tables ? "the tables of the product" : "has no table of the product")
       printf "%s", lines
     }' | awk -F '|' '!seen[$2]++'
@@ -311,6 +311,18 @@ postgresql_detach() {
   ) s (detach, attach) \\gset" "SELECT :'detach' \\gexec"
 }
 
+# Fails if the account could not detach them. It lists the objects.
+database_require_restorable() {
+  [ "$type" = postgresql ] || return 0
+  list_objects || fail "cannot list the tables of $(database_label)"
+  own=$(postgresql_own_ids)
+  others=$(echo "SELECT string_agg(what || ' of the role ' || pg_get_userbyid(relowner), ', ') FROM pg_class JOIN (
+    SELECT ev_class, 'the view ' || ev_class::regclass FROM pg_rewrite r JOIN pg_depend ON (classid, objid) = (r.tableoid, r.oid) WHERE refobjid = ANY ($own)
+    UNION SELECT conrelid, format('the foreign key %I on %s', conname, conrelid::regclass) FROM pg_constraint WHERE confrelid = ANY ($own)
+  ) d (id, what) ON id = oid WHERE oid <> ALL ($own) AND NOT pg_has_role(relowner, 'USAGE');" | database_sql) || fail "cannot query $(database_label)"
+  [ -z "$others" ] || fail "cannot restore $(database_label) under $others; drop that as its owner, and create it again after the restore"
+}
+
 # A comment names each entry of a dump. An entry that belongs to a table begins with the table's name, except for an index.
 # shellcheck disable=SC2016 # an awk program
 postgresql_filter='
@@ -351,7 +363,7 @@ postgresql_script() { postgresql_statements "$1"; }
 
 # One transaction, committed only if the whole dump was read. To skip the restore, BEFORE prints "restored" and quits.
 postgresql_restore() {
-  list_objects || fail "cannot list the tables of $(database_label)"
+  database_require_restorable
   # An archive holds only some schemas.
   if starts_with "$1" PGDMP || [ -n "$(listed 'foreign|unknown')" ]; then dependents=RESTRICT; else dependents=CASCADE; fi
   problem=$(

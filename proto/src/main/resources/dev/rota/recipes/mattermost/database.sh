@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2119 # the options of database_check are optional
 # The database that all nodes share:
-#   sh database check postgres|mysql NAME PASSWORD-FILE RELEASE
+#   sh database check|restorable postgres|mysql NAME PASSWORD-FILE RELEASE
 #   sh database dump|restore postgres|mysql NAME PASSWORD-FILE DIRECTORY [HOP CLAIM-SQL]
 command=$1 database=$3 secret=$4 label='the database'
 if [ "$2" = mysql ]; then type=mysql; else type=postgresql; fi
@@ -20,6 +20,7 @@ case $command-$type in
     esac
     ;;
   check-postgresql) database_check ;;
+  restorable-*) database_require_restorable ;;
   dump-mysql) database_dump "$5/database.sql" --databases ;;
   # Only an extension's owner may restore the comments on it.
   dump-postgresql) database_dump "$5/database.sql" --no-comments ;;

@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2119 # the options of database_check are optional
-# sh backups dumpable|copies KIND DATABASE SECRET
+# sh backups dumpable|restorable|copies KIND DATABASE SECRET
 # sh backups supported KIND DATABASE SECRET RELEASE
 # sh backups space|dump KIND DATABASE SECRET DIRECTORY
 # sh backups check|restore|forget KIND DATABASE SECRET RESTORED DUMP HOP NODE DIRECTORY...
@@ -58,6 +58,7 @@ restore_shared() { database_restore "$dumps/database.sql" && restore_files "$@";
 
 case $command-$type in
   dumpable-*) database_check ;;
+  restorable-*) database_require_restorable ;;
   copies-*) refuse_copies ;;
   supported-sqlite) ;;
   supported-*) database_require_version Nextcloud "$5" PostgreSQL:33=14 MySQL:35=8.4 MariaDB:35=10.11 ;;
