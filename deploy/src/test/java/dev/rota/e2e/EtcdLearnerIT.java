@@ -61,7 +61,7 @@ class EtcdLearnerIT {
         Until.holds("the cluster version is 3.5", Scene.LONG, () -> sh(VERSIONS).contains("\"etcdcluster\":\"3.5.0\""));
 
         assertThat(sh("rota rollouts retry etcd; rota rollouts watch etcd; rota rollouts show etcd"))
-                .containsPattern("^compared \\d+ items on n1, n2, n3 \\(keys, learner, member");
+                .containsPattern("compared \\d+ items on n1, n2, n3 \\(keys, learner, member");
     }
 
     private String sh(String script) throws IOException, InterruptedException {

@@ -52,7 +52,7 @@ class PackagedSqlScriptIT {
                     systemctl start ejabberd
                     rm -rf /srv/dump
                     for name in chat other; do
-                        sql $name <<< 'DROP TABLE IF EXISTS rota_applied; DROP TABLE IF EXISTS carboncopy;
+                        sql $name <<< 'DROP TABLE IF EXISTS rota_applied; DROP TABLE IF EXISTS shop_orders; DROP TABLE IF EXISTS carboncopy;
                             CREATE TABLE carboncopy (n int); INSERT INTO carboncopy VALUES (0)'
                     done
                     """);

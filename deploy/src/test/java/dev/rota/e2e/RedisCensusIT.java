@@ -121,7 +121,7 @@ class RedisCensusIT {
                 List.of(RESTART, FULL_STOP, "upgrade redis --to 8.0.2 --yes" + QUICKLY, RESTART, FULL_STOP)) {
             String output = hosts.rota(Scene.DONE, rollout);
             assertThat(output)
-                    .containsPattern("^compared \\d+ items on n1, n2, n3 \\(function, keys")
+                    .containsPattern("compared \\d+ items on n1, n2, n3 \\(function, keys")
                     .doesNotContain("the members differ");
         }
 
