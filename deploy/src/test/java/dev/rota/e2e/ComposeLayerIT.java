@@ -21,7 +21,7 @@ class ComposeLayerIT {
     void dataRefusesAnUpgradeAndARollbackKeepsIt(@TempDir Path directory) throws IOException, InterruptedException {
         try (ComposeSite site = new ComposeSite(directory, "trixie-docker", "layer", FIRST)) {
             site.sh("""
-                    image shop:1.0 1.0 "$generate"; image shop:2.0 2.0 "$generate"
+                    image shop:1.0 1.0 "$generate; $save_at_exit"; image shop:2.0 2.0 "$generate"
                     start_shop shop:1.0 ./data:/data
                     """);
             join(site, "shop:2.0");
@@ -35,7 +35,14 @@ class ComposeLayerIT {
                     .contains("web would lose /uploads, which is in no mount. To move", "move-files.sh'", "to skip");
             assertThat(site.sh("containers")).isEqualTo(before);
 
-            site.sh("follow_advice; eventually rota doctor shop; inside 'mkdir -p /tmp; echo draft > /tmp/letter'");
+            site.sh("""
+                    await_use; inside 'mkdir "/a: \\$b"; echo later > "/a: \\$b/c"; touch /dirty'
+                    follow_advice; eventually rota doctor shop
+                    inside 'mkdir -p /tmp; echo draft > /tmp/letter'
+                    """);
+            assertThat(site.sh("inside 'cat /a:*/c /dump.rdb'"))
+                    .as("what was written after the refusal, and at the stop")
+                    .isEqualTo("later\nkeys");
             site.rota(UPGRADE + "2.0", DONE);
             assertThat(
                             site.sh(
@@ -69,7 +76,7 @@ class ComposeLayerIT {
 
             site.sh("fail_diff_of shop:2.0; inside 'touch /dirty'");
             assertThat(site.rota(UPGRADE + "2.0 --again test", ENDED_BADLY))
-                    .contains("web would lose /dump.rdb", "rolled back");
+                    .contains("web would lose /dump.rdb", "move-files.sh", "rolled back");
             assertThat(site.sh("containers; inside 'cat /dump.rdb'")).isEqualTo(before + "\nkeys");
 
             site.sh("inside 'rm /dirty /dump.rdb'");
@@ -106,6 +113,30 @@ class ComposeLayerIT {
             site.rota("nodes accept shop --reason updated", DONE);
             site.rota("restart shop --mode full-stop --stable 0s --apply --wait", DONE);
             assertThat(site.rota(UPGRADE + "2.0 --again test", REFUSED)).contains("run its own updater");
+        }
+    }
+
+    @Test
+    @Tag("engine")
+    void aDatabaseInItsContainerAndAFileOfTwoProjects(@TempDir Path directory)
+            throws IOException, InterruptedException {
+        try (ComposeSite site = new ComposeSite(directory, "trixie-docker", "layer", FIRST)) {
+            site.sh("""
+                    image shop:1.0 1.0; image shop:2.0 2.0; image postgres:1.0 1.0 'echo 15 > /data/PG_VERSION'
+                    cat > compose.yaml <<END
+                    services:
+                      web: {image: "$registry/shop:1.0", depends_on: [db], volumes: ["files:/data"]}
+                      db: {image: "$registry/postgres:1.0", volumes: ["rows:/var/lib/postgresql/data"]}
+                    volumes: {files: {}, rows: {}}
+                    END
+                    docker compose --progress quiet up -d; docker compose --progress quiet --project-name stage up -d
+                    """);
+            join(site, "shop:2.0");
+            String before = site.sh("containers; cat compose.yaml");
+
+            assertThat(site.rota(UPGRADE + "2.0", ENDED_BADLY))
+                    .contains("the backup does not cover the database db", "the project stage reads");
+            assertThat(site.sh("containers; cat compose.yaml")).isEqualTo(before);
         }
     }
 

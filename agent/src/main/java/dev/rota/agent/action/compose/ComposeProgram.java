@@ -7,6 +7,7 @@ import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.host.Programs;
+import dev.rota.agent.action.compose.layer.FileMove;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -103,6 +104,7 @@ public final class ComposeProgram {
             case "volumes" -> new ServiceMounts(service).link(false);
             case "install" -> new ReleaseInstaller(service).install(argument.apply(0));
             case "start" -> new ServiceStart(service).start(argument.apply(0));
+            case FileMove.COMMAND -> new FileMove(service.layerContext()).run(service.containers(arguments));
             case "open" -> service.barrier().open();
             case "unfence" -> {
                 service.barrier().open();

@@ -6,6 +6,7 @@ import static dev.rota.agent.action.compose.rule.ServiceSets.except;
 import static dev.rota.agent.action.compose.rule.ServiceSets.union;
 
 import dev.rota.agent.action.compose.host.ComposeTool;
+import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.host.ProjectFiles;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.ProjectConfig;
@@ -64,6 +65,9 @@ final class FileDraft {
             files.all().forEach(file -> unchecked(() -> Files.deleteIfExists(draft(file))));
         }
         requireExpectedImages();
+        if (!service.settings().returns() && !edited.isEmpty()) {
+            requireOwnFiles(release.image());
+        }
         Set<String> moving = service.moving();
         Set<String> changed = before.named(each -> !each.equals(current.service(each.name())));
         return new Edits(
@@ -118,12 +122,33 @@ final class FileDraft {
                 .isPresent();
         return !moves
                 ? Optional.empty()
-                : service.docker().containers().stream()
-                        .filter(other ->
-                                !other.project().equals(service.settings().project()))
+                : containersOfOthers().stream()
                         .filter(other -> ImageGroups.sameImage(other.reference(), image.reference()))
                         .filter(other -> !other.imageId().equals(image.id()))
                         .findFirst();
+    }
+
+    private List<Container> containersOfOthers() {
+        return service.docker().containers().stream()
+                .filter(other -> !other.project().equals(service.settings().project()))
+                .toList();
+    }
+
+    /** An edit of a file that another project reads would upgrade that one too. */
+    private void requireOwnFiles(PinnedImage image) {
+        Set<Path> changed = edited.keySet().stream().map(HostFiles::real).collect(Collectors.toSet());
+        for (Container other : containersOfOthers()) {
+            if (other.project().isEmpty() || !ImageGroups.sameRepository(other.reference(), image.reference())) {
+                continue;
+            }
+            for (Path file : ProjectFiles.parse(ProjectFiles.recordOf(other)).all()) {
+                if (changed.contains(HostFiles.real(file))) {
+                    throw refused(
+                            "the project " + other.project() + " reads " + file
+                                    + " too, and would get this release; take the image's tag from a variable, and give each project its own --env-file");
+                }
+            }
+        }
     }
 
     private void name(String target, String reference) {

@@ -113,8 +113,19 @@ final class ManagedService {
     }
 
     LayerGuard layers() {
-        return new LayerGuard(new LayerContext(
-                programs, records, printer, files().directory(), settings.skipped(), this::containers, this::mounts));
+        return new LayerGuard(layerContext());
+    }
+
+    LayerContext layerContext() {
+        return new LayerContext(
+                programs,
+                records,
+                printer,
+                files().directory(),
+                settings.skipped(),
+                settings.program(),
+                this::containers,
+                this::mounts);
     }
 
     /** Empty if the service runs the code of its image. */

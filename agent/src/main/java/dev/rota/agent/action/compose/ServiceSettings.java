@@ -4,6 +4,7 @@ import static dev.rota.agent.action.compose.host.ComposeFailure.refused;
 
 import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.compose.rule.DataChoice;
+import dev.rota.contract.internal.ComposeScript;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -13,10 +14,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The variables with which a recipe calls the Compose script. */
 record ServiceSettings(Map<String, String> variables) {
     private static final String SERVICE = "ROTA_COMPOSE_SERVICE";
+    private static final String STATE = "ROTA_COMPOSE_STATE";
+    private static final String SKIP = "ROTA_COMPOSE_SKIP";
     private static final String RESTORE_SHARED = "ROTA_COMPOSE_RESTORE_SHARED";
 
     String project() {
@@ -41,11 +45,22 @@ record ServiceSettings(Map<String, String> variables) {
     }
 
     Path records() {
-        return Path.of(get("ROTA_COMPOSE_STATE"));
+        return Path.of(get(STATE));
     }
 
     String script() {
         return get("ROTA_COMPOSE");
+    }
+
+    /** A command line that runs {@link ComposeProgram} outside the agent. It has no secrets, and suits only {@code move-files}. */
+    List<String> program() {
+        Stream<String> assignments = Stream.of(SERVICE, STATE, SKIP).map(name -> name + "=" + get(name));
+        return Stream.of(
+                        Stream.of("env", "LC_ALL=C.UTF-8"),
+                        assignments,
+                        get(ComposeScript.PROGRAM).lines())
+                .flatMap(words -> words)
+                .toList();
     }
 
     DataChoice data() {
@@ -54,7 +69,7 @@ record ServiceSettings(Map<String, String> variables) {
 
     /** Paths in containers that are neither backed up nor restored. */
     List<String> skipped() {
-        return words(get("ROTA_COMPOSE_SKIP"));
+        return words(get(SKIP));
     }
 
     /** Paths in containers whose mounts are restored although other containers can write to them. */
@@ -130,13 +145,8 @@ record ServiceSettings(Map<String, String> variables) {
 
     /** For another service of the host, as the generic recipe would manage it. */
     static ServiceSettings of(String project, String service, Path records) {
-        return new ServiceSettings(Map.of(
-                SERVICE,
-                project + "/" + service,
-                "ROTA_COMPOSE_STATE",
-                records.toString(),
-                "ROTA_COMPOSE_WITH",
-                "auto"));
+        return new ServiceSettings(
+                Map.of(SERVICE, project + "/" + service, STATE, records.toString(), "ROTA_COMPOSE_WITH", "auto"));
     }
 
     private String get(String name) {

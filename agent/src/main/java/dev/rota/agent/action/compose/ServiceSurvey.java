@@ -6,6 +6,7 @@ import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.layer.LayerGuard;
+import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.rule.MountRules;
 import dev.rota.agent.action.compose.rule.Neighbours;
@@ -31,7 +32,7 @@ final class ServiceSurvey {
     private static final Pattern UPDATER =
             Pattern.compile("watchtower|ouroboros|whats-up-docker|getwud/|dockcheck|tugtainer");
     private static final Pattern NO_DATA =
-            Pattern.compile("/docker-entrypoint-initdb\\.d|(/etc|/run|/var/run)(/.*)?|.*backup.*");
+            Pattern.compile("/docker-entrypoint-initdb\\.d|(/etc|(/var)?/(run|logs?))(/.*)?|.*backup.*");
     private static final long SMALL_BYTES = 64 << 20;
     private static final Duration MEASURING = Duration.ofSeconds(3);
     private static final Duration EXAMINING = Duration.ofSeconds(5);
@@ -213,12 +214,16 @@ final class ServiceSurvey {
                 .map(HostMount::source)
                 .filter(source -> !mounts.skipped().contains(source))
                 .collect(Collectors.toSet());
-        service.mounts(service.containers(service.application().databases())).stream()
-                .filter(mount -> mount.writable()
-                        && isDatabase(mount)
-                        && !backedUp.contains(HostFiles.real(mount.source()))
-                        && HostFiles.hasData(HostFiles.real(mount.source())))
-                .forEach(mount -> unsaved.add("the database " + mount.owner()));
+        for (Container database : service.containers(service.application().databases())) {
+            List<Path> used = service.mounts(List.of(database)).stream()
+                    .filter(mount -> mount.writable() && isDatabase(mount))
+                    .map(mount -> HostFiles.real(mount.source()))
+                    .filter(HostFiles::hasData)
+                    .toList();
+            if (!backedUp.containsAll(used) || (used.isEmpty() && keepsDataInside(database))) {
+                unsaved.add("the database " + database.service());
+            }
+        }
         Set<String> hosts = service.application().externalDatabases();
         for (Neighbours.Tie tie : others.neighbours().databases()) {
             if (service.moving().contains(tie.own().service())) {
@@ -228,6 +233,14 @@ final class ServiceSurvey {
         }
         hosts.forEach(host -> unsaved.add("the database at " + host));
         return unsaved;
+    }
+
+    /** As after a misspelt mount, or with a data directory that a variable has moved. */
+    private boolean keepsDataInside(Container database) {
+        return service.graph().kind(database.service()) == ServiceKind.DATABASE
+                && !service.layers()
+                        .placesOfData(List.of(database), service.programs())
+                        .isEmpty();
     }
 
     private void printList(String name, List<String> items) {

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
  *
  * @param directory the project's
  * @param skipped the paths in the containers that the operator has given up
+ * @param program the command line that calls the agent's Compose program for this service
  * @param containers all of the project
  */
 public record LayerContext(
@@ -23,5 +24,6 @@ public record LayerContext(
         Printer printer,
         Path directory,
         List<String> skipped,
+        List<String> program,
         Supplier<List<Container>> containers,
         Function<List<Container>, List<HostMount>> mounts) {}

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -39,13 +40,19 @@ public record LayerGuard(LayerContext service) {
 
     private static final int GENERATIONS = 3;
     private static final String COPY = "layer.new";
-    private static final String SCRIPT = "move-files.sh";
 
     /** A plan shows only 255 characters of an objection. */
     private static final int LONGEST_PLACE = 50;
 
     /** Why these running containers must not be replaced. It writes the script that the answer names. */
     public Optional<String> objection(List<Container> containers, Programs programs) {
+        return Optional.of(placesOfData(containers, programs))
+                .filter(places -> !places.isEmpty())
+                .map(this::loss);
+    }
+
+    /** For those of the containers that run and have data outside their mounts. */
+    public Map<Container, SortedSet<Path>> placesOfData(List<Container> containers, Programs programs) {
         Map<Container, SortedSet<Path>> places = new LinkedHashMap<>();
         for (Container container :
                 containers.stream().filter(LayerScan::hasProcesses).toList()) {
@@ -54,25 +61,19 @@ public record LayerGuard(LayerContext service) {
             }
         }
         places.values().removeIf(Set::isEmpty);
-        if (places.isEmpty()) {
-            service.records().remove(SCRIPT);
-            return Optional.empty();
-        }
-        service.records().store(SCRIPT, MoveScript.lines(service.directory(), places));
-        Map.Entry<Container, SortedSet<Path>> first =
-                places.entrySet().iterator().next();
-        int others = places.values().stream().mapToInt(Set::size).sum() - 1;
-        return Optional.of(loss(first.getKey(), first.getValue().first())
-                + (others == 0 ? "" : ", and " + others + " more")
-                + ". To move that to a volume, run 'sh " + service.records().path(SCRIPT)
-                + "'. To give it up, add it to skip");
+        return places;
     }
 
-    private static String loss(Container container, Path place) {
-        String text = place.toString();
-        return container.service() + " would lose "
-                + (text.length() > LONGEST_PLACE ? text.substring(0, LONGEST_PLACE) + "..." : text)
-                + ", which is in no mount";
+    private String loss(Map<Container, SortedSet<Path>> places) {
+        Map.Entry<Container, SortedSet<Path>> first =
+                places.entrySet().iterator().next();
+        String place = first.getValue().first().toString();
+        int others = places.values().stream().mapToInt(Set::size).sum() - 1;
+        return first.getKey().service() + " would lose "
+                + (place.length() > LONGEST_PLACE ? place.substring(0, LONGEST_PLACE) + "..." : place)
+                + ", which is in no mount" + (others == 0 ? "" : ", and " + others + " more")
+                + ". To move that to a volume, run 'sh " + new FileMove(service).script(places.keySet())
+                + "'. To give it up, add it to skip";
     }
 
     /** Refuses to replace these containers if one has data. */
@@ -88,9 +89,7 @@ public record LayerGuard(LayerContext service) {
         for (Container container : unsecured(containers)) {
             if (!LayerScan.hasProcesses(container)) {
                 secure(container, false).ifPresent(file -> {
-                    throw refused(loss(container, file)
-                            + ". Once the service runs again, a plan says how to move that to a volume."
-                            + " To give it up, add it to skip");
+                    throw refused(loss(Map.of(container, new TreeSet<>(Set.of(file)))));
                 });
             }
         }

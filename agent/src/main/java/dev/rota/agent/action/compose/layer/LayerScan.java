@@ -20,6 +20,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Goes through what one container has changed outside its mounts. The list can exceed the agent's heap, so it stays in a file. */
@@ -62,7 +64,7 @@ final class LayerScan implements AutoCloseable {
         layer = new ContainerLayer(
                 new ServingTimes(service.records()).startUps(container), emptyMounts(service, container));
         mountPoints = mountPoints(service, container);
-        skipped = service.skipped().stream().map(ROOT::resolve).toList();
+        skipped = service.skipped().stream().map(ROOT::resolve).collect(Collectors.toCollection(ArrayList::new));
         listing = service.records().temporary(new byte[0]);
         try {
             docker.diff(container, listing);
@@ -112,7 +114,10 @@ final class LayerScan implements AutoCloseable {
 
     /** The directories and files of a running container that a volume would have to cover, so that a new one has its data. */
     SortedSet<Path> placesOfData() {
-        LayerView view = LayerView.ofRunning(container);
+        return placesOfData(LayerView.ofRunning(container));
+    }
+
+    private SortedSet<Path> placesOfData(LayerView view) {
         SortedSet<Path> known = new TreeSet<>();
         SortedSet<Path> places = new TreeSet<>();
         judge(view, (change, verdict) -> {
@@ -142,12 +147,40 @@ final class LayerScan implements AutoCloseable {
 
     /** A volume must not hide files of the image, or no later image could replace them. */
     private Path widen(LayerView view, Path path) {
+        Optional<Path> dataDirectory = ContainerLayer.dataRoot(path).filter(this::mayBeCovered);
+        // A copy does not show the image's files.
+        if (dataDirectory.isPresent() || !view.live()) {
+            return dataDirectory.orElse(path);
+        }
         return ancestors(path)
                 .skip(1)
                 .takeWhile(directory -> mountable.computeIfAbsent(
-                        directory,
-                        any -> mayBeCovered(directory) && !view.hasFile(directory, layer.startUps()::precedes)))
+                        directory, any -> mayBeCovered(directory) && !view.hasFile(directory, layer::isOfImage)))
                 .reduce(path, (inner, outer) -> outer);
+    }
+
+    /**
+     * Copies a stopped container's places of data whole into a directory, and its other changed files too.
+     *
+     * @param earlier the places that it had while it ran
+     * @return those that still exist, and the new ones
+     */
+    SortedSet<Path> copyWithPlaces(SortedSet<Path> earlier, Path directory) {
+        skipped.addAll(earlier);
+        LayerView copy = copyTo(directory);
+        SortedSet<Path> places = placesOfData(copy);
+        forEachChange(change -> {
+            if (change.kind() != LayerChange.Kind.DELETED && earlier.contains(change.path())) {
+                places.add(change.path());
+            }
+        });
+        places.forEach(place -> copyOut(place, true, copy));
+        return places;
+    }
+
+    private void copyOut(Path path, boolean withContent, LayerView copy) {
+        Path into = unchecked(() -> Files.createDirectories(copy.locate(path).resolveSibling("")));
+        docker.copyOut(container, path, withContent, into);
     }
 
     private boolean mayBeCovered(Path directory) {
@@ -172,13 +205,9 @@ final class LayerScan implements AutoCloseable {
         copies.accept(new LayerChange(LayerChange.Kind.DELETED, ROOT));
         unchecked(() -> {
             DurableFiles.directories(directory);
-            for (Map.Entry<Path, Boolean> entry : copies.withContent.entrySet()) {
-                Path into = copy.locate(entry.getKey()).resolveSibling("");
-                Files.createDirectories(into);
-                docker.copyOut(container, entry.getKey(), entry.getValue(), into);
-            }
             return true;
         });
+        copies.withContent.forEach((path, whole) -> copyOut(path, whole, copy));
         return copy;
     }
 

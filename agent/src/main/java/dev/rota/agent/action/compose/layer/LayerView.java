@@ -101,11 +101,13 @@ record LayerView(Path root, boolean live) {
         }
     }
 
-    /** Whether a file near the top of a directory has such a time of modification. Hidden ones, such as placeholders, do not count. */
-    boolean hasFile(Path directory, Predicate<Instant> modified) {
+    /** Whether a directory has such a file near its top. Placeholders, which are hidden or named README, do not count. */
+    boolean hasFile(Path directory, Predicate<LayerFile> wanted) {
         return HostFiles.regularFiles(locate(directory), 4)
-                .filter(file -> !String.valueOf(file.getFileName()).startsWith("."))
-                .anyMatch(
-                        file -> modified.test(Instant.ofEpochMilli(file.toFile().lastModified())));
+                .filter(file -> !String.valueOf(file.getFileName()).matches("(?is)(\\.|readme).*"))
+                .map(file ->
+                        new LayerChange(LayerChange.Kind.CHANGED, Path.of("/").resolve(root.relativize(file))))
+                .flatMap(change -> file(change).stream())
+                .anyMatch(wanted);
     }
 }

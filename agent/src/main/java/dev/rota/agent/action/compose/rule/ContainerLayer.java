@@ -2,6 +2,7 @@ package dev.rota.agent.action.compose.rule;
 
 import dev.rota.agent.action.compose.model.LayerFile;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Tells an application's data from the other files that a container has outside its mounts. A new container starts without all of them. */
@@ -10,17 +11,18 @@ public record ContainerLayer(StartUps startUps, EmptyMounts emptyMounts) {
     private static final Pattern DISPENSABLE_DIRECTORY = Pattern.compile("(?is)(?:(/var)?/(run|lock)|/dev"
             + "|/var/lib/(apt|dpkg|rpm|dnf|ucf|logrotate|syslog-ng|nginx|php|systemd|sudo)"
             + "|/tmp/[^/]*(hsperfdata|chrom|puppeteer|playwright|mozprofile)[^/]*"
-            + "|.*/(\\.?pids|\\.cache|\\.npm|\\.pki|geoip))(/.*)?");
+            + "|.*/(\\.?pids|\\.cache|__pycache__|\\.npm|\\.pki|geoip))(/.*)?");
 
-    private static final Pattern CACHE = Pattern.compile("(?is).*/([^/]*[._-])?(ca|py)?caches?_*(/.*)?");
-    private static final Pattern LOGS = Pattern.compile("(?is).*/\\.?logs?(/.*)?");
-    private static final Pattern TEMPORARY = Pattern.compile("(?is).*/\\.?te?mp(/.*)?");
-
-    /** A log that is named by a number is a database's journal. */
     private static final Pattern DISPENSABLE_FILE =
-            Pattern.compile("(?is).*/(?:(?!\\d+\\.log)[^/]*[._]log([.-][\\d._-]+)?(\\.gz)?"
-                    + "|[^/]*\\.(pid|lock|sock|pyc|mmdb)|[^/]*-shm|\\.[^/]*(_history|hst|-hsts)|\\.viminfo|thumbs\\.db"
-                    + "|nohup\\.out|core\\.\\d+|erl_crash\\.dump|celerybeat-schedule[^/]*)");
+            Pattern.compile("(?is).*/(?:[^/]*\\.(pid|sock|pyc|mmdb)|[^/]*-shm|\\.[^/]*(_history|hst|-hsts)|\\.viminfo"
+                    + "|thumbs\\.db|nohup\\.out|core\\.\\d+|erl_crash\\.dump|celerybeat-schedule[^/]*)");
+
+    private static final Pattern SYSTEM_SCRATCH = Pattern.compile("(?s)/var/(log|cache)/.*");
+    private static final Pattern CACHE = Pattern.compile("(?is).*/([^/]*[._-])?(ca)?caches?_*/.*");
+
+    /** Temporary files, logs and locks, by names that users may also choose. A log that is named by a number is a database's journal. */
+    private static final Pattern SCRATCH = Pattern.compile(
+            "(?is).*/(?:\\.?(te?mp|logs?)/.*|(?!\\d+\\.log)[^/]*[._]log([.-][\\d._-]+)?(\\.gz)?|[^/]*\\.lock)");
 
     /** The last is a segment of Kafka, which keeps its topics in /tmp by default. */
     private static final Pattern DATABASE =
@@ -42,19 +44,29 @@ public record ContainerLayer(StartUps startUps, EmptyMounts emptyMounts) {
     public enum Verdict {
         /** It is empty, or its content is the image's. */
         DISPENSABLE,
-        /** It is temporary or was written during a start, so a new container presumably does not need it. */
+        /** It is named like a temporary file, cache or log, or was written during a start, so a new container presumably does not need it. */
         GENERATED,
         DATA
     }
 
     /** Whether the path alone says so. */
     public static boolean isDispensable(Path path) {
-        String text = path.toString();
-        boolean amongCachesOrLogs =
-                CACHE.matcher(text).matches() || LOGS.matcher(text).matches();
-        return DISPENSABLE_DIRECTORY.matcher(text).matches()
-                || DISPENSABLE_FILE.matcher(text).matches()
-                || (amongCachesOrLogs && !DATABASE.matcher(text).matches());
+        boolean isSystemScratch = matches(SYSTEM_SCRATCH, path) && !matches(DATABASE, path);
+        return isSystemScratch || matches(DISPENSABLE_DIRECTORY, path) || matches(DISPENSABLE_FILE, path);
+    }
+
+    /** The top-level directory of a path, if its name says that it is for data. */
+    public static Optional<Path> dataRoot(Path path) {
+        return Optional.of(path)
+                .filter(any -> path.getNameCount() > 1)
+                .map(any -> Path.of("/").resolve(path.getName(0)))
+                .filter(top -> matches(DATA_DIRECTORY, top.resolve("file")));
+    }
+
+    /** Whether the image has brought a file, or a start has copied it with its original time. */
+    public boolean isOfImage(LayerFile file) {
+        return startUps.precedes(file.modified())
+                && (startUps.precedes(file.changed()) || startUps.contains(file.changed()));
     }
 
     /** For a file whose path is not {@linkplain #isDispensable dispensable}. */
@@ -62,31 +74,37 @@ public record ContainerLayer(StartUps startUps, EmptyMounts emptyMounts) {
         if (file.size() == 0) {
             return Verdict.DISPENSABLE;
         }
-        String path = file.path().toString();
-        if (CACHE.matcher(path).matches() && emptyMounts == EmptyMounts.NONE) {
-            return Verdict.DISPENSABLE;
+        if (isOfImage(file)) {
+            return file.added() ? Verdict.GENERATED : Verdict.DISPENSABLE;
         }
-        if (TEMPORARY.matcher(path).matches() && !DATABASE.matcher(path).matches()) {
+        if (isScratch(file.path())) {
             return Verdict.GENERATED;
-        }
-        if (startUps.precedes(file.modified())) {
-            // An entrypoint has copied it or changed its owner, or a client has brought it with its original time.
-            boolean arrivedLater = !startUps.precedes(file.changed()) && !startUps.contains(file.changed());
-            return arrivedLater ? Verdict.DATA : file.added() ? Verdict.GENERATED : Verdict.DISPENSABLE;
         }
         // A start also writes to the data that it finds, which hides the earlier writes.
         boolean isData = !startUps.contains(file.modified()) || isDatabase(file) || belongsInEmptyMount(file);
         return isData ? Verdict.DATA : Verdict.GENERATED;
     }
 
+    /** An empty mount may be the misspelt one of a data directory, or of a database in a cache. */
+    private boolean isScratch(Path path) {
+        boolean mountsAreUsed = emptyMounts == EmptyMounts.NONE;
+        if (matches(DATABASE, path)) {
+            return matches(CACHE, path) && mountsAreUsed;
+        }
+        return (matches(CACHE, path) || matches(SCRATCH, path))
+                && (mountsAreUsed || dataRoot(path).isEmpty());
+    }
+
+    private static boolean matches(Pattern pattern, Path path) {
+        return pattern.matcher(path.toString()).matches();
+    }
+
     private static boolean isDatabase(LayerFile file) {
-        String path = file.path().toString();
-        return file.sqlite()
-                || (DATABASE.matcher(path).matches() && !SYSTEM.matcher(path).matches());
+        return file.sqlite() || (matches(DATABASE, file.path()) && !matches(SYSTEM, file.path()));
     }
 
     private boolean belongsInEmptyMount(LayerFile file) {
-        boolean inDataDirectory = DATA_DIRECTORY.matcher(file.path().toString()).matches();
+        boolean inDataDirectory = matches(DATA_DIRECTORY, file.path());
         return switch (emptyMounts) {
             case NONE -> false;
             case SOME -> inDataDirectory;

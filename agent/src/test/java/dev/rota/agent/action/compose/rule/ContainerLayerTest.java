@@ -93,7 +93,14 @@ class ContainerLayerTest {
         "/var/log/app/audit.sqlite, NONE, DATA",
         "/tmp/uploads/report.pdf, NONE, GENERATED",
         "/var/cache/ntfy/cache.db, SOME, DATA",
-        "/var/cache/man/index.db, NONE, DISPENSABLE"
+        "/var/cache/man/index.db, NONE, GENERATED",
+        "/app/logs/20260601.log, ALL, GENERATED",
+        "/app/storage/logs/access.log.2.gz, ALL, GENERATED",
+        "/srv/share/Cargo.lock, NONE, GENERATED",
+        "/data/logs/dive.txt, NONE, GENERATED",
+        "/data/logs/dive.txt, SOME, DATA",
+        "/data/flight.log, ALL, DATA",
+        "/uploads/cache/geocaches.gpx, ALL, DATA"
     })
     void theNameOfADirectoryGivesNoDataUp(Path path, EmptyMounts emptyMounts, Verdict verdict) {
         assertThat(ContainerLayer.isDispensable(path)).isFalse();
@@ -106,7 +113,6 @@ class ContainerLayerTest {
     @ValueSource(
             strings = {
                 "/tmp/puppeteer_dev_chrome_profile-x/first_party_sets.db",
-                "/app/logs/20260601.log",
                 "/var/cache/nginx/1/ab",
                 "/var/run/nginx.pid",
                 "/root/.cache/index.sqlite",
@@ -115,7 +121,6 @@ class ContainerLayerTest {
                 "/root/.pki/nssdb/cert9.db",
                 "/var/lib/rpm/rpmdb.sqlite",
                 "/var/log/syslog",
-                "/app/access.log.2.gz",
                 "/root/.ash_history"
             })
     void somePathsAreNeverData(String path) {
