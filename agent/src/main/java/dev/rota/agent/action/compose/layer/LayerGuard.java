@@ -35,10 +35,9 @@ public record LayerGuard(LayerContext service) {
     /** A directory for each container whose data was set aside. Only the operator deletes them. */
     private static final String KEPT = "kept-files";
 
-    /** For each service, a directory for each of its last containers. */
+    /** For each service, a directory for each container. Only the operator deletes them, because they may have data. */
     private static final String GENERATED = "generated-files";
 
-    private static final int GENERATIONS = 3;
     private static final String COPY = "layer.new";
 
     /** A plan shows only 255 characters of an objection. */
@@ -229,9 +228,6 @@ public record LayerGuard(LayerContext service) {
                 });
             }
         });
-        service.records().list(ofService).stream()
-                .skip(GENERATIONS)
-                .forEach(name -> delete(service.records().path(ofService + "/" + name)));
     }
 
     private static void delete(Path tree) {
