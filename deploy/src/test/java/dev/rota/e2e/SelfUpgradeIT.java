@@ -211,7 +211,7 @@ class SelfUpgradeIT {
             answers.put(command, json(command));
         }
         assertThat(answers.toString()).contains("new tables", "2099-01-04", "succeeded", "add-node");
-        // The upgrade notes announce this wording.
+        // The changelog announces this wording.
         JsonObject rollout = answers.get("rollouts show web-1");
         rollout.addProperty("census", Json.text(rollout, "census").replace("no loss in", "compared"));
         return answers;
