@@ -306,6 +306,7 @@ class ArchitectureTest {
                     "..coordinator.app..")
             .should()
             .dependOnClassesThat(assignableTo(Files.class)
+.or(resideInAPackage("dev.rota.file"))
                     .or(resideInAnyPackage("java.nio.channels"))
                     .or(assignableTo(java.io.File.class)));
 

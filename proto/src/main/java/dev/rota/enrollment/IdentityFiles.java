@@ -1,5 +1,6 @@
 package dev.rota.enrollment;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.net.CertificateChains;
 import dev.rota.net.PemFiles;
 import dev.rota.net.TlsFileException;
@@ -75,7 +76,7 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
             for (Matcher block = CERTIFICATE.matcher(text); block.find(); ) {
                 if (Arrays.equals(Base64.getMimeDecoder().decode(block.group(1)), old.getEncoded())) {
                     String renewed = text.substring(0, block.start()) + pem.strip() + text.substring(block.end());
-                    replace(file, StandardCharsets.ISO_8859_1.encode(renewed), Files.getPosixFilePermissions(file));
+                    DurableFiles.replace(file, renewed.getBytes(StandardCharsets.ISO_8859_1), Files.getPosixFilePermissions(file));
                     return;
                 }
             }
@@ -98,8 +99,8 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
             byte[] publicKey = pair.getPublic().getEncoded();
             Path directory = directoryOf(key);
             Files.createDirectories(directoryOf(directory));
-            Files.createDirectories(directory, mode("rwx------"));
-            replace(
+            DurableFiles.directory(directory);
+            DurableFiles.replace(
                     pending(),
                     RotaCertificates.pem(pair.getPrivate()) + RotaCertificates.pem("PUBLIC KEY", publicKey),
                     "rw-------");
@@ -111,9 +112,9 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
 
     /** Puts the pending key into use. */
     void install(String authorities, String pem) throws IOException {
-        replace(ca, authorities, "rw-r--r--");
-        replace(certificate, pem, "rw-r--r--");
-        replace(key, RotaCertificates.pem(PemFiles.key(pending())), "rw-------");
+        DurableFiles.replace(ca, authorities, "rw-r--r--");
+        DurableFiles.replace(certificate, pem, "rw-r--r--");
+        DurableFiles.replace(key, RotaCertificates.pem(PemFiles.key(pending())), "rw-------");
         Files.delete(pending());
     }
 
@@ -121,41 +122,10 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
         return key.resolveSibling(key.getFileName() + ".pending");
     }
 
-    /** Writes a file atomically and durably. One that exists keeps its owner. */
-    public static void replace(Path file, String text, String permissions) throws IOException {
-        replace(file, StandardCharsets.UTF_8.encode(text), PosixFilePermissions.fromString(permissions));
-    }
 
-    private static void replace(Path file, ByteBuffer bytes, Set<PosixFilePermission> permissions) throws IOException {
-        Path directory = directoryOf(file);
-        Path temporary = Files.createTempFile(
-                directory, "." + file.getFileName(), ".tmp", PosixFilePermissions.asFileAttribute(permissions));
-        try {
-            try (FileChannel channel =
-                    FileChannel.open(temporary, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
-                channel.force(true);
-            }
-            if (Files.exists(file) && !Files.getOwner(file).equals(Files.getOwner(temporary))) {
-                Files.getFileAttributeView(temporary, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-                        .setOwner(Files.getOwner(file));
-            }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
-        try (FileChannel parent = FileChannel.open(directory)) {
-            parent.force(true);
-        }
-    }
 
     private static Path directoryOf(Path file) {
         return Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
     }
 
-    private static FileAttribute<Set<PosixFilePermission>> mode(String permissions) {
-        return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions));
-    }
 }

@@ -1,5 +1,6 @@
 package dev.rota.internal;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.enrollment.IdentityFiles;
 import io.grpc.Metadata;
 import java.io.IOException;
@@ -66,7 +67,7 @@ public final class KnownCoordinators {
         List<String> next = valid(announced);
         if (!next.equals(learned)) {
             learned = next;
-            IdentityFiles.replace(
+            DurableFiles.replace(
                     file, next.stream().map(address -> address + "\n").collect(Collectors.joining()), "rw-r--r--");
         }
     }

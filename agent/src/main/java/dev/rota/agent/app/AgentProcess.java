@@ -4,7 +4,7 @@ import dev.rota.agent.action.account.AccountNames;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.copy.CopyStore;
 import dev.rota.agent.exec.ProcessTable;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.job.BackupStore;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobManager;

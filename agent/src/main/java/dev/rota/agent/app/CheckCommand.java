@@ -2,7 +2,7 @@ package dev.rota.agent.app;
 
 import dev.rota.agent.config.NodeFile;
 import dev.rota.agent.config.Settings;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.job.SelfTest;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.yaml.ConfigException;

@@ -1,5 +1,6 @@
 package dev.rota.agent.app;
 
+import dev.rota.file.DurableFiles;
 import static dev.rota.enrollment.YamlText.quoted;
 
 import dev.rota.agent.config.HostChecks;
@@ -49,7 +50,7 @@ record ConfigDraft(
     /** Validates everything but the certificate, through a file in a scratch directory. */
     Settings load(Path scratch) throws IOException {
         Path file = scratch.resolve("agent.yaml");
-        IdentityFiles.replace(file, yaml(), "rw-------");
+        DurableFiles.replace(file, yaml(), "rw-------");
         try {
             return SettingsLoader.load(file, HostChecks.withoutTls());
         } catch (ConfigException e) {

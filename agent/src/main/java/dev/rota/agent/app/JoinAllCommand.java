@@ -5,7 +5,7 @@ import dev.rota.agent.app.ProductDetector.Found;
 import dev.rota.agent.app.setup.ApplicationNames;
 import dev.rota.agent.app.setup.MountQuestion;
 import dev.rota.agent.config.NodeFile;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.link.AdminClient;
 import dev.rota.contract.internal.ComposeProducts;
@@ -231,7 +231,7 @@ final class JoinAllCommand implements Callable<Integer> {
                             .setBeside(host)
                             .build(),
                     IdentityFiles.in(draft.tls()));
-            IdentityFiles.replace(
+            DurableFiles.replace(
                     group().resolve(name + ".yaml"), draft.joined(name, all).yaml(), "rw-------");
             return Optional.of(name);
         } catch (EnrollmentException e) {

@@ -6,7 +6,7 @@ import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.NodeFile;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
@@ -220,7 +220,7 @@ final class JoinCommand implements Callable<Integer> {
         String beside = host.isPresent() ? host.get().node() : NodeFile.firstOfGroup(directory);
         IssuedCertificate issued =
                 enrollment.enroll(token, joining(node, name, draft.recipe(), beside), IdentityFiles.in(draft.tls()));
-        IdentityFiles.replace(
+        DurableFiles.replace(
                 file,
                 draft.joined(issued.getName(), issued.getCoordinatorsList()).yaml(),
                 "rw-------");

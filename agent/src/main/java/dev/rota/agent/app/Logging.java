@@ -1,6 +1,6 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.secret.KnownSecrets;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -4,7 +4,7 @@ import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.JnaLibrary;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.NodeParameters;

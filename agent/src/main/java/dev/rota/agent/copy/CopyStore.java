@@ -10,7 +10,7 @@ import dev.rota.agent.action.archive.ArchiveTrees;
 import dev.rota.agent.action.archive.BackupVerifier;
 import dev.rota.agent.config.CopySettings;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.enrollment.LocalHost;
 import dev.rota.internal.restic.Restic;

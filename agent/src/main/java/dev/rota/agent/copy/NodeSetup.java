@@ -5,7 +5,7 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.ProjectSetup;
 import dev.rota.agent.action.configuration.ConfigurationPaths;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.internal.KnownCoordinators;

@@ -1,6 +1,6 @@
 package dev.rota.agent.exec;
 
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

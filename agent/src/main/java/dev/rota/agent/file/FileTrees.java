@@ -1,5 +1,6 @@
 package dev.rota.agent.file;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.archive.RawPath;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -1,5 +1,6 @@
 package dev.rota.agent.file;
 
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.slf4j.Logger;

@@ -9,7 +9,7 @@ import dev.rota.agent.action.archive.BackupVerifier;
 import dev.rota.agent.action.archive.Bulk;
 import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.agent.copy.CopyStore;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.contract.BackupResult;

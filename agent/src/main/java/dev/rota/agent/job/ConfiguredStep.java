@@ -5,7 +5,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.configuration.ConfigurationSteps;
 import dev.rota.agent.action.observe.StopChecks;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.Outcome;

@@ -8,7 +8,7 @@ import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.action.configuration.SecretFiles;
 import dev.rota.agent.exec.ElapsedClock;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.ScriptFiles;
 import dev.rota.agent.secret.KnownSecrets;

@@ -16,7 +16,7 @@ import dev.rota.agent.action.observe.ErrorLog;
 import dev.rota.agent.action.observe.SystemdUnits;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.job.store.JobId;

@@ -6,7 +6,7 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ProductQueries;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.RememberedValue;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.NodeRole;

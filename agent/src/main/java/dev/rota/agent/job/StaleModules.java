@@ -1,7 +1,7 @@
 package dev.rota.agent.job;
 
 import dev.rota.agent.action.api.DataLayout;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.secret.Redactor;

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.file.DurableFiles;
 import static dev.rota.enrollment.YamlText.quoted;
 
 import dev.rota.coordinator.app.common.DataLayout;
@@ -100,7 +101,7 @@ record FirstSetup(
     void write(Authority authority) throws IOException {
         Path existing = existingAncestor(identity);
         authority.issueOperator(admin, Role.ADMIN).writeTo(identity);
-        IdentityFiles.replace(identity.resolve(IdentityFiles.COORDINATORS), address() + "\n", "rw-r--r--");
+        DurableFiles.replace(identity.resolve(IdentityFiles.COORDINATORS), address() + "\n", "rw-r--r--");
         Ownership.inherit(
                 existing.equals(identity)
                         ? identity
@@ -126,7 +127,7 @@ record FirstSetup(
                 + mirror.map(m -> "releases:\n  mirror: " + quoted(m) + "\n").orElse(""));
         Path environment = config.resolveSibling("coordinator.env");
         if (local && config.equals(SYSTEM_CONFIG) && !Files.exists(environment)) {
-            IdentityFiles.replace(
+            DurableFiles.replace(
                     environment,
                     "# Saves memory. Remove this line if the coordinator is to serve hundreds of nodes.\nROTA_SMALL=yes\n",
                     "rw-r--r--");
@@ -136,7 +137,7 @@ record FirstSetup(
     /** Writes the configuration file, which the coordinator's group may read. */
     void writeConfiguration(String text) throws IOException {
         Files.createDirectories(Objects.requireNonNull(config.getParent()));
-        IdentityFiles.replace(config, text, "rw-r-----");
+        DurableFiles.replace(config, text, "rw-r-----");
         if (Ownership.isRoot()) {
             Files.getFileAttributeView(config, PosixFileAttributeView.class)
                     .setGroup(Files.readAttributes(data, PosixFileAttributes.class)

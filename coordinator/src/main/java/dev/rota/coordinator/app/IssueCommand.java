@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.config.MemberDirectory;
@@ -75,7 +76,7 @@ final class IssueCommand implements Runnable {
                     .collect(Collectors.joining());
             Path file = out.resolve(IdentityFiles.COORDINATORS);
             if (!addresses.isEmpty() && Files.notExists(file)) {
-                IdentityFiles.replace(file, addresses, "rw-r--r--");
+                DurableFiles.replace(file, addresses, "rw-r--r--");
             }
         }
 

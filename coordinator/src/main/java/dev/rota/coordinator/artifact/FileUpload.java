@@ -1,5 +1,6 @@
 package dev.rota.coordinator.artifact;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.port.ArtifactStore.Upload;
 import dev.rota.coordinator.port.DigestMismatchException;
@@ -65,9 +66,8 @@ final class FileUpload implements Upload {
         channel.force(true);
         channel.close();
         Files.createDirectories(shelf);
-        Files.move(temporary, shelf.resolve(expectedSha256), StandardCopyOption.ATOMIC_MOVE);
-        sync(shelf);
-        sync(shelf.resolve(".."));
+        DurableFiles.move(temporary, shelf.resolve(expectedSha256));
+        DurableFiles.syncParent(shelf);
         return new StoredArtifact(expectedSha256, sizeBytes);
     }
 
@@ -80,12 +80,6 @@ final class FileUpload implements Upload {
         }
     }
 
-    /** Makes the names in a directory durable. */
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-            names.force(true);
-        }
-    }
 
     private static MessageDigest sha256() {
         try {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.config;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.coordinator.config.CoordinatorConfig.Member;
 import dev.rota.enrollment.IdentityFiles;
@@ -57,7 +58,7 @@ public final class MemberDirectory {
                             YamlText.quoted(member.address()),
                             YamlText.quoted(member.peer())));
         }
-        IdentityFiles.replace(data.resolve(FILE), members.isEmpty() ? text + "[]\n" : text.toString(), "rw-r--r--");
+        DurableFiles.replace(data.resolve(FILE), members.isEmpty() ? text + "[]\n" : text.toString(), "rw-r--r--");
     }
 
     /** All coordinators by name, with the configured addresses of those that have both kinds. Empty if this one is alone. */

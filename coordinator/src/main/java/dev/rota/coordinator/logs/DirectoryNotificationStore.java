@@ -1,5 +1,6 @@
 package dev.rota.coordinator.logs;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.codec.notification.NotificationCodec;
 import dev.rota.coordinator.domain.notification.NotificationBacklog;
 import dev.rota.coordinator.port.notification.NotificationStore;
@@ -68,14 +69,7 @@ public final class DirectoryNotificationStore implements NotificationStore {
     public void keep(NotificationBacklog now) {
         Path fresh = backlog.resolveSibling("backlog.new");
         try {
-            try (FileChannel file = FileChannel.open(
-                    fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-                ByteBuffer bytes = ByteBuffer.wrap(NotificationCodec.encode(now));
-                while (bytes.hasRemaining()) {
-                    file.write(bytes);
-                }
-                file.force(true);
-            }
+            DurableFiles.sync(Files.write(fresh, NotificationCodec.encode(now)));
             Files.move(fresh, backlog, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             LOG.warn("cannot save pending notifications: {}", e.toString());

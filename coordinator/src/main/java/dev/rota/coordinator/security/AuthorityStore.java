@@ -1,5 +1,6 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.enrollment.IdentityFiles;
 import dev.rota.enrollment.RotaCertificates;
@@ -63,9 +64,9 @@ public final class AuthorityStore {
                 .findFirst()
                 .orElseThrow(() -> new IOException("the received key belongs to no trusted authority"));
         PrivateFiles.createDirectory(directory);
-        IdentityFiles.replace(
+        DurableFiles.replace(
                 directory.resolve(Authority.CERTIFICATE_FILE), RotaCertificates.pem(certificate), "rw-r--r--");
-        IdentityFiles.replace(directory.resolve(Authority.KEY_FILE), keyPem, "rw-------");
+        DurableFiles.replace(directory.resolve(Authority.KEY_FILE), keyPem, "rw-------");
         authority = Optional.of(Authority.open(directory, clock));
     }
 }

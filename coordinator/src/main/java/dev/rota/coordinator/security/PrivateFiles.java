@@ -1,5 +1,6 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -36,7 +37,7 @@ public final class PrivateFiles {
 
     /** Creates the directory and its missing parents with mode 0700; existing ones keep their mode. */
     static void createDirectory(Path directory) throws IOException {
-        Files.createDirectories(directory, mode("rwx------"));
+        Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
     }
 
     /** Writes a new file with mode 0600, durably. */
@@ -62,17 +63,7 @@ public final class PrivateFiles {
     }
 
     private static void write(Path file, String text, String mode) throws IOException {
-        Set<StandardOpenOption> options = EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        try (FileChannel channel = FileChannel.open(file, options, mode(mode))) {
-            ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
+        DurableFiles.create(file, text.getBytes(StandardCharsets.UTF_8), PosixFilePermissions.fromString(mode));
     }
 
-    private static FileAttribute<Set<PosixFilePermission>> mode(String mode) {
-        return PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
-    }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.file.DurableFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,7 +38,7 @@ class CertificateRenewalTest {
     @ValueSource(strings = {"\n", "\r\n"})
     void aFileThatAlsoHoldsTheKeyKeepsItAndStaysPrivate(String newline) throws IOException {
         Path all = directory.resolve("all.pem");
-        IdentityFiles.replace(
+        DurableFiles.replace(
                 all, ("# Büro\n" + old.ca() + old.certificate() + old.key()).replace("\n", newline), "rw-------");
         Path link = Files.createSymbolicLink(directory.resolve("cert.pem"), all);
         IdentityFiles files = new IdentityFiles(all, link, all);

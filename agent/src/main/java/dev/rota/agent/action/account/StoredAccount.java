@@ -1,7 +1,7 @@
 package dev.rota.agent.action.account;
 
 import dev.rota.agent.action.api.DataLayout;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

@@ -9,7 +9,7 @@ import dev.rota.agent.action.observe.SmokeRun;
 import dev.rota.agent.action.release.ReleaseDirectories;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;

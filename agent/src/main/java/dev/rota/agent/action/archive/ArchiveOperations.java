@@ -4,7 +4,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.archive.ArchiveJob.Result;
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.file.JnaLibrary;
 import dev.rota.archive.ArchiveEntry;

@@ -2,7 +2,7 @@ package dev.rota.agent.action.archive;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.contract.BackupResult;
 import dev.rota.contract.StepCode;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package dev.rota.agent.action.archive;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.rota.agent.file.Digests;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.archive.RawPath;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;

@@ -12,7 +12,7 @@ import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.StepCode;

@@ -13,7 +13,7 @@ import dev.rota.agent.action.compose.model.ProjectConfig;
 import dev.rota.agent.action.compose.rule.ImageEdits;
 import dev.rota.agent.action.compose.rule.ImageGroups;
 import dev.rota.agent.action.compose.rule.ProjectGraph;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.internal.release.ImageNames;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.rule.ImageSafety;
 import dev.rota.agent.action.compose.rule.MountRules;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

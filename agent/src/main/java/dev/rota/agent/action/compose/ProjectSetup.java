@@ -13,7 +13,7 @@ import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.host.ServiceRecords;
 import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.rule.MountRules;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.rule.MountRules;
 import dev.rota.agent.action.compose.rule.ServiceKind;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.Digest;
 import java.nio.file.Files;

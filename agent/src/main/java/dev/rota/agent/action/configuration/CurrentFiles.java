@@ -10,7 +10,7 @@ import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.RememberedValue;
 import dev.rota.contract.Activation;
 import dev.rota.contract.Configuration;

@@ -3,7 +3,7 @@ package dev.rota.agent.action.configuration;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileModes;
 import dev.rota.contract.Digest;

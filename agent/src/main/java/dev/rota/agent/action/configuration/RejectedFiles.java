@@ -2,7 +2,7 @@ package dev.rota.agent.action.configuration;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;

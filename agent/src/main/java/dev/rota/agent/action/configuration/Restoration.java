@@ -4,7 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileModes;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.rota.agent.action.configuration;
 
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.contract.Version;
 import java.io.ByteArrayInputStream;

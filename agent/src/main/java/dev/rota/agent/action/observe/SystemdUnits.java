@@ -4,7 +4,7 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;

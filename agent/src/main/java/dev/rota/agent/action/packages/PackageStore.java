@@ -5,7 +5,7 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.release.FetchedArtifact;
 import dev.rota.agent.action.release.ReleaseDirectories;
 import dev.rota.agent.file.Digests;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.BundleManifest;

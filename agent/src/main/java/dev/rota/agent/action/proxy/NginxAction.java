@@ -14,7 +14,7 @@ import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.ProxyState;
 import dev.rota.contract.StepCode;

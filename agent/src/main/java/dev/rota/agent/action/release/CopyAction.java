@@ -6,7 +6,7 @@ import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;

@@ -10,7 +10,7 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.ProgressMeter;
 import dev.rota.agent.file.Digests;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;

@@ -3,7 +3,7 @@ package dev.rota.agent.action.release;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.Architecture;

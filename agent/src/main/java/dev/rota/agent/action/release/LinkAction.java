@@ -6,7 +6,7 @@ import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.StepCode;

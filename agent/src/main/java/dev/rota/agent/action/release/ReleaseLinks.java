@@ -1,7 +1,7 @@
 package dev.rota.agent.action.release;
 
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Template;

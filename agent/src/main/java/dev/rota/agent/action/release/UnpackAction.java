@@ -11,7 +11,7 @@ import dev.rota.agent.action.archive.ArchiveRunner;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.Compose;

@@ -2,7 +2,7 @@ package dev.rota.agent.exec.sandbox;
 
 import dev.rota.agent.exec.BundledScripts;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.exec.WorkerProcess;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.exec.sandbox.Sandbox;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.ContextFactory;

@@ -5,7 +5,7 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.Digest;

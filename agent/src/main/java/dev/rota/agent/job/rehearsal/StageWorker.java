@@ -8,7 +8,7 @@ import dev.rota.agent.action.observe.ConditionEvaluator;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.sandbox.IsolationProbe;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.job.StageRunner;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.Recipe;

@@ -3,7 +3,7 @@ package dev.rota.agent.job.store;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.agent.exec.ElapsedClock;
 import dev.rota.agent.exec.JobCommand;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.step.JobState;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepResult;

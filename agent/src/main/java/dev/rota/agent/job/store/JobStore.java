@@ -1,6 +1,6 @@
 package dev.rota.agent.job.store;
 
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -1,6 +1,6 @@
 package dev.rota.agent.job.store;
 
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.wire.agent.v1.Revocations;
 import java.io.IOException;
 import java.nio.file.Path;

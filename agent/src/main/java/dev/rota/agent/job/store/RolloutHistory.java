@@ -2,7 +2,7 @@ package dev.rota.agent.job.store;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.DataLayout;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RolloutNumbers;
 import dev.rota.wire.agent.v1.AcceptedStep;

@@ -1,7 +1,7 @@
 package dev.rota.agent.job.store;
 
 import dev.rota.agent.action.api.DataLayout;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;

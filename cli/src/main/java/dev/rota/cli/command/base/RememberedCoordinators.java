@@ -1,5 +1,6 @@
 package dev.rota.cli.command.base;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.cli.client.Address;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
@@ -37,7 +38,7 @@ public final class RememberedCoordinators {
     }
 
     public static void write(Path identity, Collection<String> coordinators) throws IOException {
-        IdentityFiles.replace(
+        DurableFiles.replace(
                 identity.resolve(IdentityFiles.COORDINATORS), String.join("\n", coordinators) + "\n", "rw-r--r--");
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app.recovery;
 
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -46,14 +47,9 @@ final class Directories {
 
     /** Renames a finished file or directory durably. Fails if the name is taken. */
     static void publish(Path finished, Path target) throws IOException {
-        sync(finished);
+        DurableFiles.sync(finished);
         Files.move(finished, target);
-        sync(target.toAbsolutePath().resolveSibling(""));
+        DurableFiles.syncParent(target);
     }
 
-    static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app.recovery;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
@@ -105,7 +106,7 @@ public final class RecoverCommand implements Callable<Integer> {
         for (Path file : Directories.list(journal)) {
             // Closing the lock file would release the lock.
             if (!file.endsWith("lock") && Files.isRegularFile(file)) {
-                Directories.sync(Files.copy(file, staged.resolve(journal.relativize(file))));
+                DurableFiles.sync(Files.copy(file, staged.resolve(journal.relativize(file))));
             }
         }
         Ownership.inherit(staged);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.app.recovery;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.Ownership;
 import dev.rota.coordinator.journal.storage.DiskFiles;
@@ -144,7 +145,7 @@ final class Restoration {
         if (inData) {
             owners.give(directory);
         }
-        Directories.sync(parent);
+        DurableFiles.sync(parent);
     }
 
     private static void setMode(Path file, int mode) throws IOException {

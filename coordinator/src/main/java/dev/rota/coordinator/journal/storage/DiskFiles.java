@@ -1,5 +1,6 @@
 package dev.rota.coordinator.journal.storage;
 
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ public final class DiskFiles implements JournalFiles {
         boolean created = !Files.exists(path);
         DiskFile file = new DiskFile(path);
         if (created) {
-            sync();
+            DurableFiles.sync(directory);
         }
         return file;
     }
@@ -39,24 +40,14 @@ public final class DiskFiles implements JournalFiles {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        Files.move(
-                directory.resolve(from),
-                directory.resolve(to),
-                StandardCopyOption.ATOMIC_MOVE,
-                StandardCopyOption.REPLACE_EXISTING);
-        sync();
+        DurableFiles.move(directory.resolve(from), directory.resolve(to));
     }
 
     @Override
     public void delete(String name) throws IOException {
         if (Files.deleteIfExists(directory.resolve(name))) {
-            sync();
+            DurableFiles.sync(directory);
         }
     }
 
-    private void sync() throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.journal.storage;
 
+import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.port.JournalException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,9 +57,7 @@ public final class JournalDirectory implements AutoCloseable {
 
     /** Makes the names of newly created files durable. */
     public void sync() throws IOException {
-        try (FileChannel directory = FileChannel.open(path, StandardOpenOption.READ)) {
-            directory.force(true);
-        }
+        DurableFiles.sync(path);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package dev.rota.agent.action.compose.host;
 
 import dev.rota.agent.action.compose.model.Container;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.contract.Digest;
 import java.io.IOException;
 import java.io.UncheckedIOException;

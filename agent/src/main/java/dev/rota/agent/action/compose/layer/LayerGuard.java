@@ -9,7 +9,7 @@ import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.rule.ContainerLayer.Verdict;
-import dev.rota.agent.file.DurableFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.internal.NoticeFacts;
 import java.io.UncheckedIOException;

@@ -1,5 +1,9 @@
-package dev.rota.agent.file;
+package dev.rota.file;
 
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.LinkOption;
+import java.util.UUID;
+import java.nio.channels.Channels;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -31,19 +35,41 @@ public final class DurableFiles {
     public static void write(Path file, byte[] content) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(temporary);
-        try (FileChannel channel = FileChannel.open(
-                temporary, Set.of(CREATE_NEW, WRITE), PosixFilePermissions.asFileAttribute(OWNER_FILE))) {
-            ByteBuffer buffer = ByteBuffer.wrap(content);
-            while (buffer.hasRemaining()) {
-                channel.write(buffer);
-            }
-            channel.force(true);
-        }
+        create(temporary, content, OWNER_FILE);
         move(temporary, file);
     }
 
     public static void write(Path file, String text) throws IOException {
         write(file, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Like {@link #write}, for files that users share: concurrent writers do not collide, and a file that exists keeps its owner. */
+    public static void replace(Path file, byte[] content, Set<PosixFilePermission> mode) throws IOException {
+        Path temporary = file.resolveSibling("." + file.getFileName() + UUID.randomUUID() + ".tmp");
+        try {
+            create(temporary, content, mode);
+            if (Files.exists(file) && !Files.getOwner(file).equals(Files.getOwner(temporary))) {
+                Files.getFileAttributeView(temporary, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                        .setOwner(Files.getOwner(file));
+            }
+            move(temporary, file);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    /** The mode is written as in {@code rw-r--r--}. */
+    public static void replace(Path file, String text, String mode) throws IOException {
+        replace(file, text.getBytes(StandardCharsets.UTF_8), PosixFilePermissions.fromString(mode));
+    }
+
+    /** Writes and syncs a file that must not exist. It has its mode, less the umask, from the start. */
+    public static void create(Path file, byte[] content, Set<PosixFilePermission> mode) throws IOException {
+        try (FileChannel channel =
+                FileChannel.open(file, Set.of(CREATE_NEW, WRITE), PosixFilePermissions.asFileAttribute(mode))) {
+            Channels.newOutputStream(channel).write(content);
+            channel.force(true);
+        }
     }
 
     /** Renames atomically, replacing an older file, and makes the rename durable. */
@@ -79,14 +105,14 @@ public final class DurableFiles {
             made.push(at);
         }
         for (Path fresh : made) {
-            create(fresh, mode);
+            createDirectory(fresh, mode);
         }
         for (Path fresh : made) {
             syncParent(fresh);
         }
     }
 
-    private static void create(Path directory, Set<PosixFilePermission> mode) throws IOException {
+    private static void createDirectory(Path directory, Set<PosixFilePermission> mode) throws IOException {
         try {
             Files.createDirectory(directory, PosixFilePermissions.asFileAttribute(mode));
             // Restores the bits that the umask cleared.
@@ -100,10 +126,10 @@ public final class DurableFiles {
 
     /** Creates one directory with owner-only access, without syncing its entry. Does nothing if it exists. */
     public static void directory(Path directory) throws IOException {
-        create(directory, OWNER_DIRECTORY);
+        createDirectory(directory, OWNER_DIRECTORY);
     }
 
-    /** Flushes a file to disk. */
+    /** Flushes a file, or the names in a directory, to disk. */
     public static void sync(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, READ)) {
             channel.force(true);
