@@ -1,5 +1,6 @@
 package dev.rota.demo;
 
+import dev.rota.file.Digests;
 import dev.rota.sample.Release;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +72,7 @@ final class SampleNodes {
     void install(String node, Release release, Path artifact) throws IOException {
         Path installed = home(node).resolve("releases").resolve(release.version());
         unpack(artifact, installed);
-        Files.writeString(installed.resolve(".rota-artifact"), sha256(artifact) + "\n");
+        Files.writeString(installed.resolve(".rota-artifact"), Digests.of(artifact) + "\n");
         Path link = home(node).resolve("current");
         Files.deleteIfExists(link);
         Files.createSymbolicLink(link, installed);
@@ -152,11 +153,4 @@ final class SampleNodes {
         }
     }
 
-    static String sha256(Path file) throws IOException {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("no SHA-256", e);
-        }
-    }
 }

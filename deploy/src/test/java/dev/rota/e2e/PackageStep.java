@@ -12,7 +12,7 @@ import dev.rota.agent.action.observe.InstalledReleases;
 import dev.rota.agent.action.observe.OriginQuery;
 import dev.rota.agent.action.observe.RollbackSurvey;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.contract.BundleManifest;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RecipeLoader;

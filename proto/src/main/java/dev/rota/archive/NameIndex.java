@@ -1,5 +1,6 @@
 package dev.rota.archive;
 
+import dev.rota.contract.Digest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.nio.ByteBuffer;
@@ -18,17 +19,12 @@ final class NameIndex {
     private static final List<ArchiveEntry.Kind> KINDS = List.of(ArchiveEntry.Kind.values());
 
     private final byte[] salt = new byte[8];
-    private final MessageDigest digest;
+    private final MessageDigest digest = Digest.start();
     private long[] slots = new long[256];
     private int size;
 
     NameIndex() {
         ThreadLocalRandom.current().nextBytes(salt);
-        try {
-            digest = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
     }
 
     ArchiveEntry.@Nullable Kind get(RawPath name) {

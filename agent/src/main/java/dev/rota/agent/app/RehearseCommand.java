@@ -6,7 +6,7 @@ import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.rehearsal.RehearsalListener;

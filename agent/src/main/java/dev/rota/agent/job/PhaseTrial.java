@@ -5,7 +5,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.JobStore;

@@ -3,7 +3,7 @@ package dev.rota.agent.job;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.Recipe;

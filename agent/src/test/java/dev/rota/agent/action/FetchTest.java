@@ -1,5 +1,6 @@
 package dev.rota.agent.action;
 
+import dev.rota.contract.Digest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,7 +10,7 @@ import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Progress;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;
@@ -36,9 +37,9 @@ class FetchTest {
     private final List<Long> offsets = new ArrayList<>();
 
     private static String sha256(byte[] bytes) {
-        MessageDigest digest = Digests.sha256();
+        MessageDigest digest = Digest.start();
         digest.update(bytes);
-        return Digests.hex(digest);
+        return Digest.hex(digest);
     }
 
     private static ArtifactRef ref(byte[] content) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.action.api.ArtifactSource;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.wire.agent.v1.Artifact;
 import dev.rota.wire.agent.v1.Prefetch;
 import dev.rota.wire.agent.v1.StepOutcome;

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.artifact;
 
+import dev.rota.contract.Digest;
 import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.port.ArtifactStore.Upload;
@@ -24,7 +25,7 @@ final class FileUpload implements Upload {
     private final FileChannel channel;
     private final long sizeBytes;
     private final String expectedSha256;
-    private final MessageDigest digest;
+    private final MessageDigest digest = Digest.start();
     private long received;
 
     private FileUpload(Path temporary, Path shelf, FileChannel channel, long sizeBytes, String expectedSha256) {
@@ -33,7 +34,6 @@ final class FileUpload implements Upload {
         this.channel = channel;
         this.sizeBytes = sizeBytes;
         this.expectedSha256 = expectedSha256;
-        this.digest = sha256();
     }
 
     static FileUpload create(Path incoming, Path shelf, long sizeBytes, String expectedSha256) throws IOException {
@@ -59,7 +59,7 @@ final class FileUpload implements Upload {
         if (received != sizeBytes) {
             throw new SizeMismatchException(sizeBytes, received);
         }
-        String actual = HexFormat.of().formatHex(digest.digest());
+        String actual = Digest.hex(digest);
         if (!actual.equals(expectedSha256)) {
             throw new DigestMismatchException(expectedSha256, actual);
         }
@@ -81,11 +81,4 @@ final class FileUpload implements Upload {
     }
 
 
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException everyPlatformHasIt) {
-            throw new IllegalStateException(everyPlatformHasIt);
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package dev.rota.demo.ejabberd;
 
+import dev.rota.file.Digests;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Site;
 import dev.rota.demo.Until;
@@ -105,7 +106,7 @@ public final class Nodes {
         if (more.isPresent()) {
             more.get().writeHello(node.ebin(version), 1);
         }
-        Files.writeString(release.resolve(".rota-artifact"), sha256(artifact) + "\n");
+        Files.writeString(release.resolve(".rota-artifact"), Digests.of(artifact) + "\n");
         Files.createSymbolicLink(node.root().resolve("current"), release);
     }
 
@@ -273,16 +274,4 @@ public final class Nodes {
                 .findFirst();
     }
 
-    private static String sha256(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            byte[] buffer = new byte[1 << 16];
-            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-                digest.update(buffer, 0, n);
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
-    }
 }

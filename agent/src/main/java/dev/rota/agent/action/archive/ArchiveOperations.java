@@ -2,7 +2,7 @@ package dev.rota.agent.action.archive;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.archive.ArchiveJob.Result;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;

@@ -1,9 +1,10 @@
 package dev.rota.agent.action.archive;
 
+import dev.rota.contract.Digest;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.archive.RawPath;
@@ -44,7 +45,7 @@ final class ArchiveWriter implements Closeable {
     private final OutputStream list;
     private final Manifest manifest;
     private final Map<Inode, FirstName> linked = new HashMap<>();
-    private final MessageDigest digest = Digests.sha256();
+    private final MessageDigest digest = Digest.start();
     private final byte[] buffer = new byte[Digests.BUFFER];
 
     /** The size and modification time distinguish a file from a later one that reuses its inode number. */
@@ -153,7 +154,7 @@ final class ArchiveWriter implements Closeable {
             left -= n;
         }
         tar.closeArchiveEntry();
-        manifest.file(name, found.size(), Digests.hex(digest));
+        manifest.file(name, found.size(), Digest.hex(digest));
         return whole;
     }
 

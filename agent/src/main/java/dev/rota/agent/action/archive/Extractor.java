@@ -3,7 +3,7 @@ package dev.rota.agent.action.archive;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileModes;

@@ -1,10 +1,11 @@
 package dev.rota.agent.action.archive;
 
+import dev.rota.contract.Digest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.exec.ProcessTable;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.archive.RawPath;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -58,7 +59,7 @@ record FileStamp(Map<String, Object> unix) {
     /** Identifies this state of the file under this name. Renaming a directory does not change the times of its files. */
     UUID key(RawPath name) {
         ByteBuffer hash = ByteBuffer.wrap(
-                Digests.sha256().digest((FORMAT + BOOT + unix.values() + name.bytes()).getBytes(ISO_8859_1)));
+                Digest.start().digest((FORMAT + BOOT + unix.values() + name.bytes()).getBytes(ISO_8859_1)));
         return new UUID(hash.getLong(), hash.getLong());
     }
 }

@@ -1,8 +1,9 @@
 package dev.rota.agent.action.archive;
 
+import dev.rota.contract.Digest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.archive.RawPath;
 import java.io.IOException;
@@ -19,7 +20,7 @@ final class Manifest {
     static final ExtendedAttributes ATTRIBUTES = new ExtendedAttributes(Map.of("user.rota.attributes", "recorded"));
 
     private final OutputStream out;
-    private final MessageDigest digest = Digests.sha256();
+    private final MessageDigest digest = Digest.start();
     private long files;
 
     Manifest(OutputStream out) {
@@ -67,6 +68,6 @@ final class Manifest {
 
     /** SHA-256 of all lines; call it once, after the last. */
     String digest() {
-        return Digests.hex(digest);
+        return Digest.hex(digest);
     }
 }

@@ -1,6 +1,7 @@
 package dev.rota.agent.action.archive;
 
-import dev.rota.agent.file.Digests;
+import dev.rota.contract.Digest;
+import dev.rota.file.Digests;
 import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.EntrySink;
@@ -15,7 +16,7 @@ import java.util.stream.IntStream;
 /** Compares the entries of a backup with the manifest inside it. */
 final class ManifestCheck implements EntrySink {
     private final Manifest found = new Manifest(OutputStream.nullOutputStream());
-    private final MessageDigest digest = Digests.sha256();
+    private final MessageDigest digest = Digest.start();
     private final byte[] buffer = new byte[Digests.BUFFER];
     private String listed = "";
     private Optional<Bulk> bulk = Optional.empty();
@@ -43,9 +44,9 @@ final class ManifestCheck implements EntrySink {
             }
         }
         if (name.bytes().equals(Manifest.NAME)) {
-            listed = Digests.hex(digest);
+            listed = Digest.hex(digest);
         } else {
-            found.file(name, size, Digests.hex(digest));
+            found.file(name, size, Digest.hex(digest));
         }
     }
 

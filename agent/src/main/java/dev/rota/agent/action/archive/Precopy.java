@@ -2,7 +2,7 @@ package dev.rota.agent.action.archive;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.file.DurableFiles;
 import dev.rota.archive.RawPath;
 import java.io.BufferedInputStream;

@@ -4,7 +4,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.release.FetchedArtifact;
 import dev.rota.agent.action.release.ReleaseDirectories;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.ArtifactFormat;

@@ -1,6 +1,6 @@
 package dev.rota.agent.action.release;
 
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.release;
 
+import dev.rota.contract.Digest;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -8,7 +9,7 @@ import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.ProgressMeter;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
@@ -133,7 +134,7 @@ public final class FetchAction implements Action<Work.Fetch> {
         private final ArtifactRef artifact;
         private final ActionTask task;
         private final Path part;
-        private final MessageDigest digest = Digests.sha256();
+        private final MessageDigest digest = Digest.start();
         private long received;
 
         Transfer(ArtifactRef artifact, ActionTask task) {
@@ -208,7 +209,7 @@ public final class FetchAction implements Action<Work.Fetch> {
             if (received != artifact.sizeBytes()) {
                 throw mismatch("expected " + artifact.sizeBytes() + " bytes, found " + received);
             }
-            String found = Digests.hex(digest);
+            String found = Digest.hex(digest);
             if (!found.equals(artifact.sha256())) {
                 throw mismatch("its SHA-256 is " + found);
             }

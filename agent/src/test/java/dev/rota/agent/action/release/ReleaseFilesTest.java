@@ -17,7 +17,7 @@ import dev.rota.agent.action.observe.InstalledReleases;
 import dev.rota.agent.action.observe.RollbackSurvey;
 import dev.rota.agent.action.packages.PackageManager;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.Digests;
+import dev.rota.file.Digests;
 import dev.rota.contract.Architecture;
 import dev.rota.contract.BundleManifest;
 import dev.rota.contract.Condition;

@@ -1,5 +1,7 @@
 package dev.rota.cli.command.catalogue;
 
+import java.util.concurrent.atomic.AtomicLong;
+import dev.rota.file.Digests;
 import dev.rota.cli.client.TransferListener;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,27 +18,11 @@ import java.util.HexFormat;
  * @param sha256 digest in hexadecimal
  */
 public record FileDigest(long size, String sha256) {
-    private static final int PIECE = 1 << 20;
 
     public static FileDigest read(Path file, TransferListener listener) throws IOException {
-        MessageDigest digest = newDigest();
-        byte[] piece = new byte[PIECE];
-        long size = 0;
-        try (InputStream in = Files.newInputStream(file)) {
-            for (int length = in.read(piece); length >= 0; length = in.read(piece)) {
-                digest.update(piece, 0, length);
-                size += length;
-                listener.sent(size);
-            }
-        }
-        return new FileDigest(size, HexFormat.of().formatHex(digest.digest()));
+        AtomicLong size = new AtomicLong();
+        String sha256 = Digests.of(file, piece -> listener.sent(size.addAndGet(piece)));
+        return new FileDigest(size.get(), sha256);
     }
 
-    private static MessageDigest newDigest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
-    }
 }

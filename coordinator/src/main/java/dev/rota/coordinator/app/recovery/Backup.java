@@ -1,5 +1,7 @@
 package dev.rota.coordinator.app.recovery;
 
+import com.google.common.io.ByteStreams;
+import dev.rota.file.Digests;
 import dev.rota.contract.Digest;
 import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.coordinator.codec.JournalState;
@@ -59,7 +61,7 @@ record Backup(Path file, BackupManifest manifest, JournalState state, String con
     }
 
     private static void verifyChecksum(InputStream in, long size) throws IOException {
-        String actual = Streams.copy(in, OutputStream.nullOutputStream(), size - BackupLayout.TRAILER_BYTES);
+        String actual = Digests.of(ByteStreams.limit(in, Math.max(0, size - BackupLayout.TRAILER_BYTES)));
         byte[] trailer = in.readNBytes(BackupLayout.TRAILER_BYTES);
         if (!new String(trailer, StandardCharsets.ISO_8859_1).startsWith(BackupLayout.TRAILER_PREFIX)) {
             throw new IOException(
@@ -84,7 +86,7 @@ record Backup(Path file, BackupManifest manifest, JournalState state, String con
             } else if (!BackupLayout.isFile(name) || entry.isSymbolicLink() || entry.isLink()) {
                 throw new IOException("it has the unexpected entry " + name);
             } else if (!entry.isDirectory()) {
-                files.put(name, Streams.sha256(content));
+                files.put(name, Digests.of(content));
             }
         });
         byte[] config = part(contents, BackupLayout.CONFIG);
@@ -107,7 +109,7 @@ record Backup(Path file, BackupManifest manifest, JournalState state, String con
 
     static void forEach(Path file, Visitor visitor) throws IOException {
         try (TarArchiveInputStream tar = new TarArchiveInputStream(
-                new BufferedInputStream(Files.newInputStream(file), Streams.BUFFER_BYTES), "UTF-8")) {
+                new BufferedInputStream(Files.newInputStream(file), Digests.BUFFER), "UTF-8")) {
             for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
                 visitor.visit(entry, tar);
             }

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.app.recovery;
 
+import dev.rota.contract.Digest;
+import dev.rota.file.Digests;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.config.MemberDirectory;
@@ -36,8 +38,8 @@ final class BackupWriter {
 
     /** Writes to an existing file. An artifact that is missing or damaged is left out; {@link Backup} reports it. */
     static void write(Path file, ConfigOutline config, BackupManifest manifest, JournalState state) throws IOException {
-        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), Streams.BUFFER_BYTES)) {
-            DigestOutputStream hashed = new DigestOutputStream(out, Streams.newDigest());
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file), Digests.BUFFER)) {
+            DigestOutputStream hashed = new DigestOutputStream(out, Digest.start());
             TarArchiveOutputStream tar = new TarArchiveOutputStream(hashed, "UTF-8");
             tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
             tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
@@ -105,7 +107,7 @@ final class BackupWriter {
         }
         try (FileChannel channel = opened) {
             InputStream in = Channels.newInputStream(channel);
-            if (Streams.sha256(in).equals(sha256)) {
+            if (Digests.of(in).equals(sha256)) {
                 TarArchiveEntry entry = new TarArchiveEntry(BackupLayout.artifact(sha256));
                 entry.setMode(PRIVATE);
                 entry.setSize(channel.size());

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.app.recovery;
 
+import org.apache.commons.io.input.TeeInputStream;
+import dev.rota.file.Digests;
 import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.Ownership;
@@ -72,9 +74,7 @@ final class Restoration {
         if (!Files.isRegularFile(file)) {
             return false;
         }
-        try (InputStream in = Files.newInputStream(file)) {
-            return Streams.sha256(in).equals(sha256);
-        }
+        return Digests.of(file).equals(sha256);
     }
 
     /** The existing files outside the data directory that differ from the backup. They are left as they are. */
@@ -126,7 +126,7 @@ final class Restoration {
 
     private void write(TarArchiveEntry entry, InputStream content, Path file) throws IOException {
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
-            if (!Streams.copy(content, out, Long.MAX_VALUE)
+            if (!Digests.of(new TeeInputStream(content, out))
                     .equals(backup.files().get(entry.getName()))) {
                 throw new IOException(backup.file() + " has changed since it was verified; repeat the restore");
             }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.artifact.source;
 
+import dev.rota.file.Digests;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
@@ -125,7 +126,7 @@ final class Downloads {
             if (!sums.isEmpty()) {
                 found = sums.stream().allMatch(artifact.sha256()::equalsIgnoreCase)
                         || (isBundle(artifact)
-                                && anyPart(artifact, part -> sums.stream().allMatch(sha256(part)::equalsIgnoreCase)));
+                                && anyPart(artifact, part -> sums.stream().allMatch(Digests.of(part)::equalsIgnoreCase)));
             } else if (keys.isPresent() && file.signature().isPresent()) {
                 byte[] signature = required(file.signature().get());
                 found = anyPart(artifact, part -> {
@@ -197,7 +198,7 @@ final class Downloads {
 
     private String verify(PublishedFile file, Path local, Optional<ByteString> keys) throws IOException {
         String name = Download.fileName(file.url());
-        String actual = sha256(local);
+        String actual = Digests.of(local);
         byte[] checksums = checksums(file);
         List<String> expected = expected(file, checksums);
         for (String sum : expected) {
@@ -235,7 +236,7 @@ final class Downloads {
 
     private Release.ArtifactRef release(Recipe recipe, Path file) throws IOException {
         String name = String.valueOf(file.getFileName());
-        String sha256 = sha256(file);
+        String sha256 = Digests.of(file);
         try (ArtifactStore.Content content = FileContent.open(file)) {
             Optional<String> problem =
                     content.sizeBytes() == 0 ? Optional.of(name + " is empty") : formats.problem(recipe, name, content);
@@ -291,9 +292,6 @@ final class Downloads {
         return url.getScheme().equals("file") ? url.getPath() : url.toString();
     }
 
-    private static String sha256(Path file) throws IOException {
-        return MoreFiles.asByteSource(file).hash(Hashing.sha256()).toString();
-    }
 
     private <T> T inScratch(IOFunction<Path, T> work) throws IOException {
         Path directory = Files.createTempDirectory(Files.createDirectories(scratch), "");

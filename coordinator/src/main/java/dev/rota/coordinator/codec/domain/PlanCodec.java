@@ -1,5 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
+import dev.rota.contract.Digest;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import dev.rota.contract.Phase;
@@ -41,7 +42,7 @@ public final class PlanCodec {
 
     /** A record's content address: SHA-256 of its deterministic encoding. */
     static String digest(MessageLite record) {
-        return sha256(canonical(record));
+        return Digest.sha256(canonical(record));
     }
 
     /** The first hop is stored in the plan's own fields, for compatibility with single-hop plan records. */
@@ -228,11 +229,4 @@ public final class PlanCodec {
         return bytes;
     }
 
-    private static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no SHA-256", e);
-        }
-    }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.journal.raft;
 
+import dev.rota.contract.Digest;
 import dev.rota.coordinator.journal.storage.JournalFiles;
 import dev.rota.coordinator.journal.storage.MemberIdentity;
 import dev.rota.coordinator.journal.storage.Roster;
@@ -289,11 +290,6 @@ public final class Membership {
     }
 
     private static String digest(String text) {
-        try {
-            byte[] sha = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(sha, 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return Digest.sha256(text).substring(0, 32);
     }
 }

@@ -1,5 +1,6 @@
-package dev.rota.agent.file;
+package dev.rota.file;
 
+import dev.rota.contract.Digest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -9,7 +10,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.function.LongConsumer;
 
-/** SHA-256 of bytes and files. */
+/** SHA-256 of files and streams, in lower-case hexadecimal. */
 public final class Digests {
     /** Read size: large enough to be limited by the disk, small enough for the agent's heap. */
     public static final int BUFFER = 128 * 1024;
@@ -18,18 +19,7 @@ public final class Digests {
 
     private Digests() {}
 
-    public static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java runtime has SHA-256", e);
-        }
-    }
 
-    /** The digest in lower-case hexadecimal; resets it. */
-    public static String hex(MessageDigest digest) {
-        return HexFormat.of().formatHex(digest.digest());
-    }
 
     /** Feeds the start of a buffer in slices: the JVM switches to the processor's SHA instructions by the number of calls. */
     public static void update(MessageDigest digest, byte[] buffer, int length) {
@@ -40,31 +30,43 @@ public final class Digests {
 
     /** Adds a whole file to the digest and returns its size. */
     public static long feed(MessageDigest digest, Path file) throws IOException {
-        return feed(digest, file, bytes -> {});
+        try (InputStream in = Files.newInputStream(file)) {
+            return feed(digest, in, bytes -> {});
+        }
     }
 
-    private static long feed(MessageDigest digest, Path file, LongConsumer progress) throws IOException {
+    private static long feed(MessageDigest digest, InputStream in, LongConsumer progress) throws IOException {
         long total = 0;
         byte[] buffer = new byte[BUFFER];
-        try (InputStream in = Files.newInputStream(file)) {
-            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-                update(digest, buffer, n);
-                progress.accept(n);
-                total += n;
-            }
+        for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
+            update(digest, buffer, n);
+            progress.accept(n);
+            total += n;
         }
         return total;
     }
 
-    /** SHA-256 of a file in lower-case hexadecimal. */
+
     public static String of(Path file) throws IOException {
         return of(file, bytes -> {});
     }
 
     /** Like {@link #of(Path)}, and reports the size of each piece read. */
     public static String of(Path file, LongConsumer progress) throws IOException {
-        MessageDigest digest = sha256();
-        feed(digest, file, progress);
-        return hex(digest);
+        try (InputStream in = Files.newInputStream(file)) {
+            return of(in, progress);
+        }
     }
+
+    /** Reads the rest of a stream, and leaves it open. */
+    public static String of(InputStream in) throws IOException {
+        return of(in, bytes -> {});
+    }
+
+    private static String of(InputStream in, LongConsumer progress) throws IOException {
+        MessageDigest digest = Digest.start();
+        feed(digest, in, progress);
+        return Digest.hex(digest);
+    }
+
 }
