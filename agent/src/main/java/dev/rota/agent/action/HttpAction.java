@@ -1,5 +1,6 @@
 package dev.rota.agent.action;
 
+import dev.rota.internal.ShellWords;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -48,7 +49,7 @@ final class HttpAction implements Action<Work.Http> {
         List<String> lines = new ArrayList<>(List.of("http " + work.method() + " " + work.url()));
         // Header values may hold passwords, so only the names are shown.
         work.headers().keySet().forEach(name -> lines.add("with header " + name));
-        work.body().ifPresent(body -> lines.add("sends " + PreviewText.quoted(body)));
+        work.body().ifPresent(body -> lines.add("sends " + ShellWords.quote(body)));
         if (!work.status().isEmpty()) {
             lines.add("accepted statuses: " + PreviewText.numbers(work.status()));
         }

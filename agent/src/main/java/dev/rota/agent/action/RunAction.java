@@ -1,5 +1,6 @@
 package dev.rota.agent.action;
 
+import dev.rota.internal.ShellWords;
 import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
@@ -66,10 +67,10 @@ final class RunAction implements Action<Work.Run> {
 
     @Override
     public List<String> preview(Work.Run work) {
-        List<String> lines = new ArrayList<>(List.of("run " + PreviewText.command(work.command())));
+        List<String> lines = new ArrayList<>(List.of("run " + ShellWords.join(work.command())));
         lines.addAll(PreviewText.variables("with", work.environment()));
         work.directory().ifPresent(directory -> lines.add("in " + directory));
-        work.stdin().ifPresent(text -> lines.add("reads " + PreviewText.quoted(text)));
+        work.stdin().ifPresent(text -> lines.add("reads " + ShellWords.quote(text)));
         if (!work.exit().equals(List.of(0))) {
             lines.add(
                     work.exit().isEmpty()

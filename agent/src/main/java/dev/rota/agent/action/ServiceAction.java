@@ -1,5 +1,6 @@
 package dev.rota.agent.action;
 
+import dev.rota.internal.ShellWords;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -49,7 +50,7 @@ final class ServiceAction implements Action<Work.Service> {
         return work.command().isEmpty()
                 ? List.of(
                         "stop the process in " + work.pidFile().orElse("") + " with TERM, then KILL near the deadline")
-                : List.of("start " + PreviewText.command(work.command()), file);
+                : List.of("start " + ShellWords.join(work.command()), file);
     }
 
     @Override

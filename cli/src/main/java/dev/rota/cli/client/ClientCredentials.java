@@ -1,5 +1,6 @@
 package dev.rota.cli.client;
 
+import dev.rota.internal.ShellWords;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.net.TlsCredentials;
@@ -33,7 +34,7 @@ record ClientCredentials(Path ca, Path cert, Path key) {
                 throw CommandFailure.of(
                         ExitCode.USAGE,
                         "the private key " + identity.key + " is accessible to other users",
-                        "restrict it with: chmod 0600 " + quoted(identity.key));
+                        "restrict it with: chmod 0600 " + ShellWords.quote(identity.key.toString()));
             }
         } catch (IOException e) {
             throw unusable(directory, "cannot read the permissions of key.pem: " + e.getMessage());
@@ -86,8 +87,4 @@ record ClientCredentials(Path ca, Path cert, Path key) {
         return file;
     }
 
-    private static String quoted(Path path) {
-        String text = path.toString();
-        return text.matches("[A-Za-z0-9_./@%+=:,-]+") ? text : "'" + text.replace("'", "'\\''") + "'";
-    }
 }

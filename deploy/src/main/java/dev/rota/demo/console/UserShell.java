@@ -1,5 +1,6 @@
 package dev.rota.demo.console;
 
+import dev.rota.internal.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,15 +24,15 @@ public record UserShell(Path directory) {
     public String writeEnvironment(List<String> rota, Map<String, String> variables) throws IOException {
         Path bin = rota.size() == 1 ? Path.of(rota.get(0)).resolveSibling("") : writeWrapper(rota);
         List<String> lines = new ArrayList<>();
-        lines.add("export DEMO=" + quote(directory.toString()));
-        lines.add("export PATH=" + quote(bin.toString()) + ":\"$PATH\"");
-        variables.forEach((name, value) -> lines.add("export " + name + "=" + quote(value)));
-        return ". " + quote(Files.write(directory.resolve("env.sh"), lines).toString());
+        lines.add("export DEMO=" + ShellWords.quote(directory.toString()));
+        lines.add("export PATH=" + ShellWords.quote(bin.toString()) + ":\"$PATH\"");
+        variables.forEach((name, value) -> lines.add("export " + name + "=" + ShellWords.quote(value)));
+        return ". " + ShellWords.quote(Files.write(directory.resolve("env.sh"), lines).toString());
     }
 
     /** Joins words into a command line. */
     public String line(List<String> words) {
-        return words.stream().map(UserShell::quote).map(this::abbreviate).collect(Collectors.joining(" "));
+        return words.stream().map(ShellWords::quote).map(this::abbreviate).collect(Collectors.joining(" "));
     }
 
     /** Replaces the work directory with {@code $DEMO}, unless single quotes could prevent its expansion. */
@@ -41,13 +42,10 @@ public record UserShell(Path directory) {
 
     private Path writeWrapper(List<String> rota) throws IOException {
         Path bin = Files.createDirectories(directory.resolve("user-bin"));
-        String command = rota.stream().map(UserShell::quote).collect(Collectors.joining(" "));
+        String command = ShellWords.join(rota);
         Path wrapper = Files.writeString(bin.resolve("rota"), "#!/bin/sh\nexec " + command + " \"$@\"\n");
         Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
         return bin;
     }
 
-    private static String quote(String word) {
-        return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
-    }
 }

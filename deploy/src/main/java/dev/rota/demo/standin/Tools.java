@@ -1,5 +1,6 @@
 package dev.rota.demo.standin;
 
+import dev.rota.internal.ShellWords;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Site;
 import dev.rota.demo.Unavailable;
@@ -117,11 +118,9 @@ public final class Tools {
     }
 
     private static Path write(Path bin, String name, String begin, List<String> command) throws IOException {
-        StringBuilder line = new StringBuilder(begin);
-        command.forEach(
-                word -> line.append(" '").append(word.replace("'", "'\\''")).append('\''));
+        
         Path file = Files.createDirectories(bin).resolve(name);
-        Files.writeString(file, line.append(" \"$@\"\n"));
+        Files.writeString(file, begin + " " + ShellWords.join(command) + " \"$@\"\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
         return file;
     }

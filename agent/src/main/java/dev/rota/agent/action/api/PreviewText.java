@@ -1,12 +1,12 @@
 package dev.rota.agent.action.api;
 
+import dev.rota.internal.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** Formats commands, variables and expectations for action previews. */
 public final class PreviewText {
-    private static final String PLAIN = "[A-Za-z0-9_@%+=:,./-]+";
 
     private PreviewText() {}
 
@@ -19,7 +19,7 @@ public final class PreviewText {
 
     public static List<String> variables(String word, Map<String, String> variables) {
         return variables.entrySet().stream()
-                .map(e -> word + " " + e.getKey() + "=" + quoted(e.getValue()))
+                .map(e -> word + " " + e.getKey() + "=" + ShellWords.quote(e.getValue()))
                 .toList();
     }
 
@@ -27,12 +27,5 @@ public final class PreviewText {
         return String.join(", ", numbers.stream().map(String::valueOf).toList());
     }
 
-    public static String command(List<String> words) {
-        return String.join(" ", words.stream().map(PreviewText::quoted).toList());
-    }
 
-    /** Quotes a word for the shell if necessary. */
-    public static String quoted(String word) {
-        return word.matches(PLAIN) ? word : "'" + word.replace("'", "'\\''") + "'";
-    }
 }

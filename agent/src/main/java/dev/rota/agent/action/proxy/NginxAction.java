@@ -1,5 +1,6 @@
 package dev.rota.agent.action.proxy;
 
+import dev.rota.internal.ShellWords;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -69,7 +70,7 @@ public final class NginxAction implements Action<Work.Nginx> {
     public List<String> preview(Work.Nginx work) {
         return List.of(
                 work.describe(),
-                "by " + work.file() + ", then " + PreviewText.command(work.program()) + " -t and -s reload");
+                "by " + work.file() + ", then " + ShellWords.join(work.program()) + " -t and -s reload");
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.rota.cli.view.calendar;
 
+import dev.rota.internal.ShellWords;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Units;
 import dev.rota.wire.operator.v1.Freeze;
@@ -12,12 +13,11 @@ import java.util.regex.Pattern;
 
 /** Builds the shell command that recreates a window or freeze. */
 final class CalendarCommandLines {
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
     private CalendarCommandLines() {}
 
     static String add(Window window) {
-        List<String> words = new ArrayList<>(List.of("rota windows add", quoted(window.getName())));
+        List<String> words = new ArrayList<>(List.of("rota windows add", ShellWords.quote(window.getName())));
         option("--zone", window.getZone(), words);
         option("--start", window.getStart(), words);
         option("--duration", Units.length(Duration.ofMillis(window.getDurationMs())), words);
@@ -47,12 +47,8 @@ final class CalendarCommandLines {
     private static void option(String name, String value, List<String> words) {
         if (!value.isEmpty()) {
             words.add(name);
-            words.add(quoted(value));
+            words.add(ShellWords.quote(value));
         }
     }
 
-    /** Quotes a word for the shell if necessary. */
-    private static String quoted(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
-    }
 }

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.compose.layer;
 
+import dev.rota.internal.ShellWords;
 import static dev.rota.agent.action.compose.host.ComposeFailure.failed;
 import static dev.rota.agent.action.compose.host.ServiceRecords.unchecked;
 import static java.util.stream.Collectors.joining;
@@ -28,7 +29,7 @@ public record FileMove(LayerContext service) {
                         Stream.of(COMMAND),
                         containers.stream().map(Container::service))
                 .flatMap(words -> words)
-                .map(PreviewText::quoted)
+                .map(ShellWords::quote)
                 .collect(joining(" "));
         service.records()
                 .store(
