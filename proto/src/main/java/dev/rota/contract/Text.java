@@ -4,11 +4,30 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats durations and sizes consistently for all messages. */
+/** Shortens text, and formats durations and sizes, consistently for all messages. */
 public final class Text {
+    private static final String DOTS = "...";
     private static final List<String> UNITS = List.of("KB", "MB", "GB", "TB");
 
     private Text() {}
+
+    /** The text in at most {@code max} characters, of which the last three are dots if some are missing. */
+    public static String shorten(String text, int max) {
+        return text.length() <= max ? text : excerpt(text, max - DOTS.length());
+    }
+
+    /** The first {@code length} characters, followed by three dots if there are more. */
+    public static String excerpt(String text, int length) {
+        return text.length() <= length ? text : prefix(text, length) + DOTS;
+    }
+
+    /** At most the first {@code max} characters, without half of a surrogate pair. */
+    public static String prefix(String text, int max) {
+        if (text.length() <= max) {
+            return text;
+        }
+        return text.substring(0, Character.isHighSurrogate(text.charAt(max - 1)) ? max - 1 : max);
+    }
 
     /** A duration in at most two units: {@code 850ms}, {@code 1.5s}, {@code 2m 03s}, {@code 1h 05m}, {@code 3d 04h}; rounded down. */
     public static String duration(Duration duration) {

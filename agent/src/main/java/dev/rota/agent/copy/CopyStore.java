@@ -1,5 +1,6 @@
 package dev.rota.agent.copy;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Deadline;
@@ -79,12 +80,12 @@ public final class CopyStore {
                 return;
             }
             list.setCopyFailure(
-                    shortened(DurableFiles.readText(directory.resolve(FAILURE)).orElse("")));
+                    Text.prefix(DurableFiles.readText(directory.resolve(FAILURE)).orElse(""), MAX_PROBLEM));
             List<Snapshot> all = restic(repository).snapshots(FOR_LISTS);
             copies(all).stream().map(Copy::described).limit(MAX_LISTED).forEach(list::addCopies);
-            exposedKey(repository, all).map(CopyStore::shortened).ifPresent(list::setCopyFailure);
+            exposedKey(repository, all).map(problem -> Text.prefix(problem, MAX_PROBLEM)).ifPresent(list::setCopyFailure);
         } catch (IOException e) {
-            list.setRepositoryProblem(shortened(String.valueOf(e.getMessage())));
+            list.setRepositoryProblem(Text.prefix(String.valueOf(e.getMessage()), MAX_PROBLEM));
         }
     }
 
@@ -309,7 +310,4 @@ public final class CopyStore {
         return Files.createDirectory(directory.resolve(name));
     }
 
-    private static String shortened(String problem) {
-        return problem.substring(0, Math.min(problem.length(), MAX_PROBLEM));
-    }
 }

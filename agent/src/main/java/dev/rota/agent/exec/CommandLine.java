@@ -1,5 +1,6 @@
 package dev.rota.agent.exec;
 
+import dev.rota.contract.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ public record CommandLine(
     /** The command for messages, at most 200 characters. A multi-line argument is cut to its first line. */
     public String text() {
         String text = argv.stream().map(CommandLine::firstLine).collect(Collectors.joining(" "));
-        return text.length() <= 200 ? text : text.substring(0, 197) + "...";
+        return Text.shorten(text, 200);
     }
 
     private static String firstLine(String word) {

@@ -1,5 +1,6 @@
 package dev.rota.agent.job;
 
+import dev.rota.contract.Text;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
@@ -188,7 +189,7 @@ public final class BackupStore {
         }
         backups.stream().limit(MAX_LISTED).map(BackupStore::asItIsNow).forEach(all::addBackups);
         replaced.list(problems).stream().sorted(NEWEST_FIRST).limit(MAX_LISTED).forEach(all::addReplaced);
-        problems.stream().limit(MAX_PROBLEMS).map(BackupStore::shortened).forEach(all::addProblems);
+        problems.stream().limit(MAX_PROBLEMS).map(problem -> Text.prefix(problem, MAX_PROBLEM)).forEach(all::addProblems);
         return all.build();
     }
 
@@ -255,7 +256,7 @@ public final class BackupStore {
             return facts;
         } catch (ActionFailure e) {
             if (DAMAGE.contains(e.code())) {
-                recordProblem(directory, sha256, shortened(e.message()));
+                recordProblem(directory, sha256, Text.prefix(e.message(), MAX_PROBLEM));
             }
             throw e;
         }
@@ -339,9 +340,6 @@ public final class BackupStore {
         return made;
     }
 
-    private static String shortened(String problem) {
-        return problem.substring(0, Math.min(problem.length(), MAX_PROBLEM));
-    }
 
     private static Instant madeAt(Backup b) {
         return Instant.ofEpochSecond(b.getAt().getSeconds(), b.getAt().getNanos());

@@ -1,5 +1,6 @@
 package dev.rota.agent.job;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.step.Verdict;
@@ -77,7 +78,7 @@ final class JobReporter {
         String activity = sample.activity();
         ByteProgress.Builder wire = ByteProgress.newBuilder()
                 .setActivity(
-                        activity.length() <= MAX_ACTIVITY ? activity : activity.substring(0, MAX_ACTIVITY - 3) + "...")
+                        Text.shorten(activity, MAX_ACTIVITY))
                 .setDone(sample.done())
                 .setTotal(sample.total());
         if (!sample.left().isZero()) {

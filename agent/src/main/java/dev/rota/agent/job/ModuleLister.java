@@ -1,5 +1,6 @@
 package dev.rota.agent.job;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.ActionDispatcher;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionTask;
@@ -129,7 +130,7 @@ public final class ModuleLister {
         }
         answer.problems().stream()
                 .limit(MAX_PROBLEMS - 1L)
-                .map(p -> cut(p, MAX_PROBLEM))
+                .map(p -> Text.shorten(p, MAX_PROBLEM))
                 .forEach(list::addProblems);
         return list.build();
     }
@@ -162,15 +163,15 @@ public final class ModuleLister {
 
     private static Module module(Map<String, String> found) {
         return Module.newBuilder()
-                .setName(cut(found.getOrDefault("name", ""), MAX_TEXT))
-                .setLoaded(cut(found.getOrDefault("loaded", ""), MAX_TEXT))
-                .setInstalled(cut(found.getOrDefault("installed", ""), MAX_TEXT))
-                .setOffered(cut(found.getOrDefault("offered", ""), MAX_TEXT))
+                .setName(Text.shorten(found.getOrDefault("name", ""), MAX_TEXT))
+                .setLoaded(Text.shorten(found.getOrDefault("loaded", ""), MAX_TEXT))
+                .setInstalled(Text.shorten(found.getOrDefault("installed", ""), MAX_TEXT))
+                .setOffered(Text.shorten(found.getOrDefault("offered", ""), MAX_TEXT))
                 .setChange(change(found))
-                .setDetail(cut(found.getOrDefault("detail", ""), MAX_DETAIL))
+                .setDetail(Text.shorten(found.getOrDefault("detail", ""), MAX_DETAIL))
                 .setListed(found.getOrDefault("listed", "").equals("yes"))
                 .setIrreplaceable(found.getOrDefault("undo", "").equals("no"))
-                .setOwner(cut(found.getOrDefault("owner", ""), MAX_TEXT))
+                .setOwner(Text.shorten(found.getOrDefault("owner", ""), MAX_TEXT))
                 .build();
     }
 
@@ -190,11 +191,8 @@ public final class ModuleLister {
                 .setRequestId(request.getRequestId())
                 .setRecipe(request.getRecipe())
                 .setCode(code)
-                .addProblems(cut(message, MAX_PROBLEM))
+                .addProblems(Text.shorten(message, MAX_PROBLEM))
                 .build();
     }
 
-    private static String cut(String text, int max) {
-        return text.length() <= max ? text : text.substring(0, max - 3) + "...";
-    }
 }

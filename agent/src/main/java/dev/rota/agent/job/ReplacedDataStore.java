@@ -274,7 +274,7 @@ final class ReplacedDataStore {
             if (location.getPath().equals(directory.toString())) {
                 lines(directory.resolve(BEYOND)).stream()
                         .findFirst()
-                        .ifPresent(line -> b.setBeyond(ProductObserver.cut(line, MAX_BEYOND)));
+                        .ifPresent(line -> b.setBeyond(Text.shorten(line, MAX_BEYOND)));
                 b.setMergeable(FileTrees.exists(directory.resolve(MERGEABLE)));
             }
             all.add(b.build());

@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.account.TestAccount;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
@@ -232,7 +233,7 @@ final class ObservationRun {
             // The query is expected to fail on a stopped product.
             query.get()
                     .filter(failure -> request.getSurvey() && productAnswers())
-                    .ifPresent(failure -> seen.addWarnings(ProductObserver.cut(failure, MAX_ERROR)));
+                    .ifPresent(failure -> seen.addWarnings(Text.shorten(failure, MAX_ERROR)));
             seen.addAllHotFixes(hotFixes.last());
         };
     }
@@ -323,7 +324,7 @@ final class ObservationRun {
             seen.setUnhealthyReason(failure);
         }
         if (seen.containsFacts(Survey.UNSUPPORTED)) {
-            seen.setSurveyError(ProductObserver.cut(failure, MAX_ERROR));
+            seen.setSurveyError(Text.shorten(failure, MAX_ERROR));
         }
     }
 

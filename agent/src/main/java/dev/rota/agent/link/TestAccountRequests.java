@@ -1,5 +1,6 @@
 package dev.rota.agent.link;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.account.AccountNames;
 import dev.rota.agent.action.account.StoredAccount;
 import dev.rota.agent.action.account.TestAccount;
@@ -44,7 +45,7 @@ public final class TestAccountRequests {
             }
         } catch (ActionFailure | IOException | IllegalArgumentException e) {
             result.setError(
-                    ProductObserver.cut(KnownSecrets.redactor().text(String.valueOf(e.getMessage())), MAX_ERROR));
+                    Text.shorten(KnownSecrets.redactor().text(String.valueOf(e.getMessage())), MAX_ERROR));
         }
         return result.build();
     }

@@ -1,5 +1,6 @@
 package dev.rota.agent.schema;
 
+import dev.rota.contract.Text;
 import dev.rota.wire.agent.v1.SchemaChange;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -114,7 +115,7 @@ public final class SchemaComparison {
         changes.add(SchemaChange.newBuilder()
                 .setStore(name.store())
                 .setObject(column.isEmpty() ? name.table() : name.table() + "." + column)
-                .setChange(change.length() <= MAX_TEXT ? change : change.substring(0, MAX_TEXT - 3) + "...")
+                .setChange(Text.shorten(change, MAX_TEXT))
                 .setBreaksOldNodes(breaks)
                 .build());
     }

@@ -1,5 +1,6 @@
 package dev.rota.agent.step;
 
+import dev.rota.contract.Text;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
@@ -31,7 +32,7 @@ public record StepMeasurements(Instant startedAt, long commandMs, long waitMs, S
         SortedMap<String, String> all = new TreeMap<>(facts);
         found.forEach((name, value) -> {
             if (all.containsKey(name) || all.size() < MAX_FACTS) {
-                all.put(name, value.length() <= MAX_FACT ? value : value.substring(0, MAX_FACT - 3) + "...");
+                all.put(name, Text.shorten(value, MAX_FACT));
             }
         });
         return new StepMeasurements(startedAt, commandMs + Math.max(0, spentMs), waitMs, all);

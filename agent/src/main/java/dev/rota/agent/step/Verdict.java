@@ -1,5 +1,6 @@
 package dev.rota.agent.step;
 
+import dev.rota.contract.Text;
 import dev.rota.contract.StepCode;
 
 /**
@@ -20,8 +21,8 @@ public record Verdict(Outcome outcome, StepCode code, String message, String fai
     /** Truncates the message and the action at the end, and the output at the start. */
     public Verdict {
         failedAction =
-                failedAction.length() <= MAX_ACTION ? failedAction : failedAction.substring(0, MAX_ACTION - 3) + "...";
-        message = message.length() <= MAX_MESSAGE ? message : message.substring(0, MAX_MESSAGE - 3) + "...";
+                Text.shorten(failedAction, MAX_ACTION);
+        message = Text.shorten(message, MAX_MESSAGE);
         output = output.length() <= MAX_OUTPUT ? output : output.substring(output.length() - MAX_OUTPUT);
     }
 

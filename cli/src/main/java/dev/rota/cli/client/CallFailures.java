@@ -1,5 +1,6 @@
 package dev.rota.cli.client;
 
+import dev.rota.contract.Text;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.RefusalCode;
@@ -231,7 +232,7 @@ public final class CallFailures {
 
     private static String oneLine(String text) {
         String line = text.strip().replaceAll("\\s*\\R\\s*", " ");
-        return line.length() <= LONGEST_SENTENCE ? line : line.substring(0, LONGEST_SENTENCE) + "...";
+        return Text.excerpt(line, LONGEST_SENTENCE);
     }
 
     /** Whether the coordinator does not know the method. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.script;
 
+import dev.rota.contract.Text;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.plan.NodeSelection;
@@ -210,6 +211,6 @@ public sealed interface Task {
 
     private static String begin(String text) {
         String line = text.lines().findFirst().orElse("");
-        return line.length() > MAX_NAME ? line.substring(0, MAX_NAME) + "..." : line;
+        return Text.excerpt(line, MAX_NAME);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.configuration;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ProductObserver;
@@ -110,7 +111,7 @@ public final class ConfigurationMonitor {
             CurrentFiles current = current(context);
             report.setDigest(CurrentFiles.digest(context, current.files()))
                     .putAllFiles(CurrentFiles.digests(context, current.files()))
-                    .setError(ProductObserver.cut(current.listing().error(), MAX_TEXT));
+                    .setError(Text.shorten(current.listing().error(), MAX_TEXT));
             try {
                 compare(context, current, product, idle, report);
             } finally {
@@ -250,12 +251,12 @@ public final class ConfigurationMonitor {
         return texts.stream()
                 .distinct()
                 .limit(MAX_TEXTS)
-                .map(text -> ProductObserver.cut(text, MAX_TEXT))
+                .map(text -> Text.shorten(text, MAX_TEXT))
                 .toList();
     }
 
     private static String text(Exception e) {
-        return ProductObserver.cut(
+        return Text.shorten(
                 e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()), MAX_TEXT);
     }
 }

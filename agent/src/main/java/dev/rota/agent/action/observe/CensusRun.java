@@ -72,7 +72,7 @@ public final class CensusRun {
                 String cause = Optional.ofNullable(e.getCause())
                         .map(Throwable::getMessage)
                         .orElse(e.toString());
-                result.failures().put(query.getKey(), ProductObserver.cut(cause, MAX_CAUSE));
+                result.failures().put(query.getKey(), Text.shorten(cause, MAX_CAUSE));
             }
         }
         result.found().computeIfPresent(Census.HOST, (title, host) -> withoutProductPorts(host, result.found()));
@@ -127,7 +127,7 @@ public final class CensusRun {
     }
 
     private static String shortened(String name) {
-        return name.length() <= MAX_NAME ? name : ProductObserver.cut(name, MAX_NAME - HASH_DIGITS) + hash(name);
+        return name.length() <= MAX_NAME ? name : Text.shorten(name, MAX_NAME - HASH_DIGITS) + hash(name);
     }
 
     private static String hash(String text) {

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.contract.Condition;
@@ -40,7 +41,7 @@ public final class EarlyChecks {
         }
         return failures.stream()
                 .limit(MAX_FAILURES)
-                .map(text -> ProductObserver.cut(text, MAX_CAUSE))
+                .map(text -> Text.shorten(text, MAX_CAUSE))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.RememberedValue;
@@ -123,7 +124,7 @@ public final class ErrorLog {
         } catch (IOException e) {
             // A log that was never readable is not part of the plan.
             if (following) {
-                results.addTests(TEST).putFailures(TEST + "/unreadable", ProductObserver.cut(e.toString(), MAX_TEXT));
+                results.addTests(TEST).putFailures(TEST + "/unreadable", Text.shorten(e.toString(), MAX_TEXT));
             }
             return;
         }
@@ -194,10 +195,10 @@ public final class ErrorLog {
                 .mapToObj(error::group)
                 .filter(Objects::nonNull)
                 .map(part ->
-                        ErrorKinds.withoutValues(KnownSecrets.redactor().text(ProductObserver.cut(part, 4 * MAX_TEXT))))
+                        ErrorKinds.withoutValues(KnownSecrets.redactor().text(Text.shorten(part, 4 * MAX_TEXT))))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(": "));
-        return ProductObserver.cut(text, MAX_TEXT);
+        return Text.shorten(text, MAX_TEXT);
     }
 
     private static String kind(String text) {

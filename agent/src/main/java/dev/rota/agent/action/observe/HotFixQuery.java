@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -66,6 +67,6 @@ public final class HotFixQuery {
     }
 
     private static String group(Matcher found, String name) {
-        return ProductObserver.cut(Objects.requireNonNullElse(found.group(name), ""), MAX_TEXT);
+        return Text.shorten(Objects.requireNonNullElse(found.group(name), ""), MAX_TEXT);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Activity;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -53,7 +54,7 @@ public final class ProductLog {
                     .text(read(source, deadline))
                     .lines()
                     .filter(line -> !line.isBlank())
-                    .map(line -> ProductObserver.cut(line, MAX_LINE))
+                    .map(line -> Text.shorten(line, MAX_LINE))
                     .toList();
             if (!lines.isEmpty()) {
                 return lines;

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.DiskSpace;
@@ -112,7 +113,7 @@ public final class ProductObserver {
                         () -> context.values().text(context.recipe().member())),
                 versionSeen.orElse(""),
                 get(artifact, "artifact", problems).orElse(""),
-                cut(unhealthy, MAX_REASON),
+                Text.shorten(unhealthy, MAX_REASON),
                 membersSeen,
                 replicasSeen,
                 masterSeen,
@@ -122,7 +123,7 @@ public final class ProductObserver {
                 free(problems),
                 problems.stream()
                         .limit(MAX_PROBLEMS)
-                        .map(p -> cut(p, MAX_PROBLEM))
+                        .map(p -> Text.shorten(p, MAX_PROBLEM))
                         .toList(),
                 productMs,
                 role(),
@@ -134,7 +135,7 @@ public final class ProductObserver {
     private String role() {
         return context.recipe().availability().roles().isEmpty()
                 ? ""
-                : cut(context.values().asMap().getOrDefault(NodeRole.PARAMETER, ""), ClusterLimits.MAX_MEMBER_NAME);
+                : Text.shorten(context.values().asMap().getOrDefault(NodeRole.PARAMETER, ""), ClusterLimits.MAX_MEMBER_NAME);
     }
 
     /** Without health conditions, the product counts as healthy if its version query succeeds. */
@@ -181,9 +182,6 @@ public final class ProductObserver {
         }
     }
 
-    public static String cut(String text, int max) {
-        return text.length() <= max ? text : text.substring(0, max - 3) + "...";
-    }
 
     /** The observation as labelled values, in display order. */
     public static Map<String, String> describe(Result seen) {

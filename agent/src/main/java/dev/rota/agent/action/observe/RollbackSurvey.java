@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.contract.Version;
 import java.io.IOException;
@@ -23,12 +24,12 @@ public record RollbackSurvey(String obstacle, List<String> versions, String inst
             releases.adopt();
             List<String> versions = releases.rollbackVersions();
             return new RollbackSurvey(
-                    ProductObserver.cut(releases.rollbackObstacle(), MAX_OBSTACLE),
+                    Text.shorten(releases.rollbackObstacle(), MAX_OBSTACLE),
                     versions.subList(Math.max(0, versions.size() - MAX_VERSIONS), versions.size()),
                     releases.installedVersion().map(Version::text).orElse(""));
         } catch (IOException | IllegalArgumentException e) {
             return new RollbackSurvey(
-                    ProductObserver.cut("cannot check the releases on this node: " + e.getMessage(), MAX_OBSTACLE),
+                    Text.shorten("cannot check the releases on this node: " + e.getMessage(), MAX_OBSTACLE),
                     List.of(),
                     "");
         }

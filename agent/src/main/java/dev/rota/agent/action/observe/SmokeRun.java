@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.contract.Recipe.SmokeTest;
@@ -115,7 +116,7 @@ public record SmokeRun(List<String> tests, SortedMap<String, String> failures) {
         all.entrySet().stream()
                 .limit(MAX_FAILURES - 1L)
                 .forEach(e -> kept.put(
-                        ProductObserver.cut(e.getKey(), MAX_NAME), ProductObserver.cut(e.getValue(), MAX_CAUSE)));
+                        Text.shorten(e.getKey(), MAX_NAME), Text.shorten(e.getValue(), MAX_CAUSE)));
         if (all.size() >= MAX_FAILURES) {
             kept.put(all.size() + " failures", "there are too many to list");
         }

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -46,7 +47,7 @@ public final class StopChecks {
                     Optional.empty());
         } catch (ActionFailure e) {
             return new Voters(
-                    Optional.empty(), Optional.of(ProductObserver.cut("voters: " + e.message(), MAX_PROBLEM)));
+                    Optional.empty(), Optional.of(Text.shorten("voters: " + e.message(), MAX_PROBLEM)));
         }
     }
 
@@ -68,7 +69,7 @@ public final class StopChecks {
                     .ifPresent(failed::add);
         }
         return new Objection(
-                ProductObserver.cut(
+                Text.shorten(
                         failed.stream().map(ConditionEvaluator.Answer::found).collect(Collectors.joining("; ")),
                         MAX_OBJECTION),
                 failed.stream()
@@ -122,7 +123,7 @@ public final class StopChecks {
         try {
             return new ConditionEvaluator(context)
                     .missing(proof, deadline)
-                    .map(answer -> ProductObserver.cut(answer.found(), MAX_OBJECTION))
+                    .map(answer -> Text.shorten(answer.found(), MAX_OBJECTION))
                     .or(() -> complete ? Optional.of("") : Optional.empty());
         } catch (IllegalArgumentException needsStepValue) {
             return Optional.empty();

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.observe;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -67,22 +68,22 @@ public record Survey(
                             .build());
                 } else if (pair.getKey().equals(ADD_ON) && fields.length == 3) {
                     addOns.add(AddOn.newBuilder()
-                            .setName(ProductObserver.cut(fields[0], MAX_FACT))
-                            .setNewest(ProductObserver.cut(fields[1], MAX_FACT))
+                            .setName(Text.shorten(fields[0], MAX_FACT))
+                            .setNewest(Text.shorten(fields[1], MAX_FACT))
                             .setLogin(fields[2].equals("login"))
                             .build());
                 } else if (pair.getKey().equals(DATA) && fields.length > 1) {
                     places.add(place(pair.getValue()));
                 } else if (!pair.getKey().equals(WARNING) && facts.size() < MAX_FACTS) {
                     facts.put(
-                            ProductObserver.cut(pair.getKey(), MAX_FACT),
-                            ProductObserver.cut(pair.getValue(), MAX_FACT));
+                            Text.shorten(pair.getKey(), MAX_FACT),
+                            Text.shorten(pair.getValue(), MAX_FACT));
                 } else if (pair.getKey().equals(WARNING)) {
-                    warnings.add(ProductObserver.cut(pair.getValue(), MAX_TEXT));
+                    warnings.add(Text.shorten(pair.getValue(), MAX_TEXT));
                 }
             }
         } catch (ActionFailure e) {
-            error = ProductObserver.cut(e.message(), MAX_TEXT);
+            error = Text.shorten(e.message(), MAX_TEXT);
         }
         if (warnings.size() > MAX_WARNINGS) {
             List<String> omitted = warnings.subList(MAX_WARNINGS - 1, warnings.size());
@@ -102,9 +103,9 @@ public record Survey(
     private static DataPlace place(String text) {
         String[] fields = text.replaceAll("\\p{Cntrl}", " ").split("\\|", 3);
         return DataPlace.newBuilder()
-                .setState(ProductObserver.cut(fields[0], MAX_FACT))
-                .setName(ProductObserver.cut(fields[1], MAX_FACT))
-                .setDetail(fields.length > 2 ? ProductObserver.cut(fields[2], MAX_FACT) : "")
+                .setState(Text.shorten(fields[0], MAX_FACT))
+                .setName(Text.shorten(fields[1], MAX_FACT))
+                .setDetail(fields.length > 2 ? Text.shorten(fields[2], MAX_FACT) : "")
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.agent.job.rehearsal;
 
+import dev.rota.contract.Text;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.TemplateExpander;
@@ -288,7 +289,7 @@ public final class RehearsalRun {
         String output = full.getOutputTail();
         List<String> lines = full.getLeftOutList().stream()
                 .filter(line -> !line.isBlank())
-                .map(line -> cut(line, MAX_LINE))
+                .map(line -> Text.shorten(line, MAX_LINE))
                 .distinct()
                 .collect(Collectors.toCollection(ArrayList::new));
         if (lines.size() > MAX_LINES) {
@@ -299,15 +300,12 @@ public final class RehearsalRun {
         RehearsalResult.Builder b = full.toBuilder();
         b.getHopsBuilderList().stream()
                 .flatMap(hop -> Stream.of(hop.getTogetherBuilder(), hop.getRollbackBuilder(), hop.getIntactBuilder()))
-                .forEach(answer -> answer.setCause(cut(answer.getCause(), MAX_LINE)));
-        return b.setMessage(cut(full.getMessage(), MAX_MESSAGE))
+                .forEach(answer -> answer.setCause(Text.shorten(answer.getCause(), MAX_LINE)));
+        return b.setMessage(Text.shorten(full.getMessage(), MAX_MESSAGE))
                 .setOutputTail(output.substring(Math.max(0, output.length() - MAX_OUTPUT)))
                 .clearLeftOut()
                 .addAllLeftOut(lines)
                 .build();
     }
 
-    private static String cut(String text, int length) {
-        return text.length() <= length ? text : text.substring(0, length - 3) + "...";
-    }
 }

@@ -94,6 +94,6 @@ public final class ReplacedDataRequests {
 
     /** A secret that is cut in two would no longer be recognized. */
     private static String shown(String text, int max) {
-        return ProductObserver.cut(KnownSecrets.redactor().text(text), max);
+        return Text.shorten(KnownSecrets.redactor().text(text), max);
     }
 }

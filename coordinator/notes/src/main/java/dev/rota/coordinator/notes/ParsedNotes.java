@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes;
 
+import dev.rota.contract.Text;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.scope.FileNameVersions;
 import dev.rota.coordinator.notes.scope.Heading;
@@ -50,7 +51,7 @@ public record ParsedNotes(List<Document> documents, List<Note.Unreadable> unread
         for (Note note : notes) {
             if (note instanceof SourceText source && note.path().endsWith(NoteNames.SKIPPED)) {
                 String path = note.path().substring(0, note.path().length() - NoteNames.SKIPPED.length());
-                skipped.add(new Skipped(path, 0, shortened("was not imported: " + Whitespace.fold(source.line(1)))));
+                skipped.add(new Skipped(path, 0, Text.prefix("was not imported: " + Whitespace.fold(source.line(1)), MAX_REASON)));
             } else if (note instanceof SourceText source) {
                 documents.add(DocumentReader.read(source));
             } else if (note instanceof Note.Unreadable bad) {
@@ -133,7 +134,7 @@ public record ParsedNotes(List<Document> documents, List<Note.Unreadable> unread
         return new Skipped(
                 document.source().path(),
                 include.place().line(),
-                shortened("includes a file that was not read: " + include.target()));
+                Text.prefix("includes a file that was not read: " + include.target(), MAX_REASON));
     }
 
     private static String normalized(String path) {
@@ -148,7 +149,4 @@ public record ParsedNotes(List<Document> documents, List<Note.Unreadable> unread
         return String.join("/", names);
     }
 
-    private static String shortened(String reason) {
-        return reason.length() > MAX_REASON ? reason.substring(0, MAX_REASON) : reason;
-    }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.calendar.ics;
 
+import dev.rota.contract.Text;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ record Component(int line, String name, List<Property> properties, List<Componen
         }
 
         String quoted() {
-            return "'" + (value.length() > MAX_QUOTED ? value.substring(0, MAX_QUOTED) + "..." : value) + "'";
+            return "'" + Text.excerpt(value, MAX_QUOTED) + "'";
         }
 
         InvalidEventException invalid() {

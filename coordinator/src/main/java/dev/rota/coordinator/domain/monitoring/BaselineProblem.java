@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.monitoring;
 
+import dev.rota.contract.Text;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
 import java.util.ArrayList;
@@ -80,7 +81,7 @@ public record BaselineProblem(String node, String code, String sentence, String 
 
     private static BaselineProblem known(String node, String code, String sentence) {
         String line = oneLine(sentence);
-        return new BaselineProblem(node, code, line.length() > LONGEST ? line.substring(0, LONGEST) + "..." : line);
+        return new BaselineProblem(node, code, Text.excerpt(line, LONGEST));
     }
 
     private static String oneLine(String text) {

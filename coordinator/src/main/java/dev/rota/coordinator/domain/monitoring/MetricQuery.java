@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.monitoring;
 
+import dev.rota.contract.Text;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ public record MetricQuery(String promql, Optional<Instant> time) {
     /** The query on one line. */
     public String text() {
         String line = promql.strip().replaceAll("\\s*\\R\\s*", " ");
-        return (line.length() > MAX_SHOWN ? line.substring(0, MAX_SHOWN) + "..." : line)
+        return Text.excerpt(line, MAX_SHOWN)
                 + time.map(t -> " at " + t).orElse("");
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.notification;
 
+import dev.rota.contract.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -96,11 +97,6 @@ public record Notification(
     }
 
     private static String line(String text, int max) {
-        String clean = text.replaceAll(NO_TEXT, " ").strip();
-        if (clean.length() <= max) {
-            return clean;
-        }
-        int end = max - 3;
-        return clean.substring(0, Character.isHighSurrogate(clean.charAt(end - 1)) ? end - 1 : end) + "...";
+        return Text.shorten(text.replaceAll(NO_TEXT, " ").strip(), max);
     }
 }

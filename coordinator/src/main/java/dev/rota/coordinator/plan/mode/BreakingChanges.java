@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.mode;
 
+import dev.rota.contract.Text;
 import dev.rota.coordinator.notes.Citation;
 import dev.rota.coordinator.notes.ReviewSelection.Shown;
 import dev.rota.coordinator.notes.text.Block;
@@ -45,8 +46,8 @@ final class BreakingChanges {
                                 note.source().path(),
                                 first.firstLine(),
                                 last,
-                                cut(Whitespace.fold(text), MAX_QUOTE)),
-                        cut(note.source().lines(first.firstLine(), last), MAX_TEXT)));
+                                Text.excerpt(Whitespace.fold(text), MAX_QUOTE)),
+                        Text.excerpt(note.source().lines(first.firstLine(), last), MAX_TEXT)));
             }
         }
         return found;
@@ -96,9 +97,6 @@ final class BreakingChanges {
         return letters.toString().lines().filter(word -> !word.isEmpty()).toList();
     }
 
-    private static String cut(String text, int most) {
-        return text.length() <= most ? text : text.substring(0, most) + "...";
-    }
 
     private static boolean introduces(Block first, Block next) {
         return first.kind() == BlockKind.HEADING

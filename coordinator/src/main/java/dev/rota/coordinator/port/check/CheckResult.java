@@ -1,5 +1,6 @@
 package dev.rota.coordinator.port.check;
 
+import dev.rota.contract.Text;
 import java.util.Map;
 
 /**
@@ -17,7 +18,7 @@ public record CheckResult(boolean ok, String said, Map<String, Double> series, S
     /** Reduces the message to one bounded line. */
     public CheckResult {
         said = said.strip().replaceAll("\\p{Cntrl}+", " ");
-        said = said.length() > MAX_SAID ? said.substring(0, MAX_SAID) + "..." : said;
+        said = Text.excerpt(said, MAX_SAID);
         series = Map.copyOf(series);
     }
 

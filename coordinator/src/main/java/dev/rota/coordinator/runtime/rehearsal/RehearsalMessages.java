@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.rehearsal;
 
+import dev.rota.contract.Text;
 import dev.rota.contract.Values;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.StepCodec;
@@ -76,9 +77,9 @@ final class RehearsalMessages {
         boolean named = r.hops().size() > 1
                 && Integer.compareUnsigned(p.getHop(), r.hops().size()) < 0
                 && !Set.of("backup", "restore", "cleanup").contains(p.getStage());
-        return cut(p.getStage(), NAME)
+        return Text.prefix(p.getStage(), NAME)
                 + (named ? " " + r.hops().get(p.getHop()).to() : "")
-                + (p.getAction().isEmpty() ? "" : ": " + cut(p.getAction(), LINE));
+                + (p.getAction().isEmpty() ? "" : ": " + Text.prefix(p.getAction(), LINE));
     }
 
     static RehearsalReport report(Rehearsal rehearsal, RehearsalResult r, int featureLevel, Instant at) {
@@ -105,10 +106,10 @@ final class RehearsalMessages {
                     case REHEARSAL_OUTCOME_INTERRUPTED, REHEARSAL_OUTCOME_UNSPECIFIED, UNRECOGNIZED ->
                         Outcome.INTERRUPTED;
                 },
-                cut(r.getCode(), NAME),
-                cut(message, SENTENCE),
-                cut(r.getFailedStage(), NAME),
-                cut(r.getOutputTail(), OUTPUT),
+                Text.prefix(r.getCode(), NAME),
+                Text.prefix(message, SENTENCE),
+                Text.prefix(r.getFailedStage(), NAME),
+                Text.prefix(r.getOutputTail(), OUTPUT),
                 r.getRestored(),
                 duration(r.getBackupMs()),
                 duration(r.getRestoreMs()),
@@ -122,7 +123,7 @@ final class RehearsalMessages {
                         .toList(),
                 r.getLeftOutList().stream()
                         .limit(MAX_LEFT_OUT)
-                        .map(line -> cut(line, LINE))
+                        .map(line -> Text.prefix(line, LINE))
                         .toList(),
                 at);
     }
@@ -132,9 +133,9 @@ final class RehearsalMessages {
                 .sorted(Comparator.comparing(c -> !c.getBreaksOldNodes()))
                 .limit(maxChanges)
                 .map(c -> new SchemaChange(
-                        cut(c.getStore(), NAME),
-                        cut(c.getObject(), NAME),
-                        cut(c.getChange(), LINE),
+                        Text.prefix(c.getStore(), NAME),
+                        Text.prefix(c.getObject(), NAME),
+                        Text.prefix(c.getChange(), LINE),
                         c.getBreaksOldNodes()))
                 .toList();
         return new HopResult(
@@ -152,7 +153,7 @@ final class RehearsalMessages {
     }
 
     private static Answer answer(RehearsalAnswer a) {
-        return Answer.of(a.getVerdict(), cut(a.getCause(), LINE));
+        return Answer.of(a.getVerdict(), Text.prefix(a.getCause(), LINE));
     }
 
     /** Older coordinators would drop the answers. They know a breaking schema change, which is at least as strict as a "no". */
@@ -174,9 +175,4 @@ final class RehearsalMessages {
         return Duration.ofMillis(Long.compareUnsigned(unsignedMillis, MAX_MILLIS) > 0 ? MAX_MILLIS : unsignedMillis);
     }
 
-    private static String cut(String text, int max) {
-        return text.length() <= max
-                ? text
-                : text.substring(0, Character.isHighSurrogate(text.charAt(max - 1)) ? max - 1 : max);
-    }
 }

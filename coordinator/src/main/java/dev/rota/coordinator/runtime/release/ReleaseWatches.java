@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.release;
 
+import dev.rota.contract.Text;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
 import dev.rota.contract.RefusalCode;
@@ -207,7 +208,7 @@ public final class ReleaseWatches {
                         cluster.recipe(),
                         now(),
                         listing.source(),
-                        cut(found.doubt().orElse("")),
+                        Text.shorten(found.doubt().orElse(""), MAX_TEXT),
                         offers,
                         before.policy()));
     }
@@ -222,12 +223,12 @@ public final class ReleaseWatches {
         }
         return store(
                 cluster,
-                new ReleaseWatch(cluster.recipe(), now(), before.source(), cut(why), before.offers(), before.policy()));
+                new ReleaseWatch(cluster.recipe(), now(), before.source(), Text.shorten(why, MAX_TEXT), before.offers(), before.policy()));
     }
 
     /** Records the state of the cluster's policy if it has changed, and notifies if it needs an operator. */
     CompletableFuture<ReleaseWatch> report(Inventory.Cluster cluster, String code, String sentence) {
-        PolicyState policy = new PolicyState(code, cut(sentence));
+        PolicyState policy = new PolicyState(code, Text.shorten(sentence, MAX_TEXT));
         if (last(cluster).policy().equals(policy)) {
             return CompletableFuture.completedFuture(last(cluster));
         }
@@ -269,14 +270,11 @@ public final class ReleaseWatches {
 
     private void announce(Inventory.Cluster cluster, String code, String text) throws Refusal {
         proposer.propose(new Entry.Announced(
-                Entry.Announced.RELEASE + code + "/" + cluster.name() + "/" + now(), cluster.name(), cut(text), now()));
+                Entry.Announced.RELEASE + code + "/" + cluster.name() + "/" + now(), cluster.name(), Text.shorten(text, MAX_TEXT), now()));
     }
 
     private Instant now() {
         return clock.now().truncatedTo(ChronoUnit.MICROS);
     }
 
-    private static String cut(String text) {
-        return Ascii.truncate(text, MAX_TEXT, "...");
-    }
 }

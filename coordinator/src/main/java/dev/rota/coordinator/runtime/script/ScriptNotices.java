@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.script;
 
+import dev.rota.contract.Text;
 import com.google.common.base.Ascii;
 import dev.rota.contract.Digest;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -31,7 +32,7 @@ final class ScriptNotices {
         return new Entry.Announced(
                 id,
                 script.clusters().size() == 1 ? script.clusters().first() : "",
-                Ascii.truncate(sentence, 2000, "..."),
+                Text.shorten(sentence, 2000),
                 now);
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.request;
 
+import dev.rota.contract.Text;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
 import com.google.protobuf.Timestamp;
@@ -60,7 +61,7 @@ public final class CalendarRequests {
 
     public static String name(String what, String name) throws Refusal {
         if (!NAME.matcher(name).matches() || name.equals(ANY)) {
-            throw usage("'" + shown(name) + "' is not a valid " + what + " name: expected 1 to " + MAX_NAME
+            throw usage("'" + Text.excerpt(name, 100) + "' is not a valid " + what + " name: expected 1 to " + MAX_NAME
                     + " letters, digits, '.', '_' or '-', starting with a letter or digit, and not '" + ANY + "'");
         }
         return name;
@@ -112,7 +113,7 @@ public final class CalendarRequests {
         return parsed(text)
                 .orElseThrow(() ->
                         usage(what + " must be a local time such as 2027-03-28T02:30, without zone or offset; found '"
-                                + shown(text) + "'"))
+                                + Text.excerpt(text, 100) + "'"))
                 .truncatedTo(ChronoUnit.SECONDS);
     }
 
@@ -124,9 +125,6 @@ public final class CalendarRequests {
         }
     }
 
-    private static String shown(String text) {
-        return text.length() > 100 ? text.substring(0, 100) + "..." : text;
-    }
 
     public Freeze freeze(dev.rota.wire.operator.v1.Freeze f) throws Refusal {
         Instant from = f.hasFrom() ? instant("from", f.getFrom()) : now;
@@ -172,7 +170,7 @@ public final class CalendarRequests {
                 throw new Refusal(
                         Refusal.Kind.NOT_FOUND,
                         RefusalCode.NO_CLUSTER,
-                        "there is no cluster '" + shown(cluster) + "'; known clusters: "
+                        "there is no cluster '" + Text.excerpt(cluster, 100) + "'; known clusters: "
                                 + String.join(
                                         ", ",
                                         inventory.clusters().stream()
@@ -183,13 +181,13 @@ public final class CalendarRequests {
         for (String operation : s.getOperationsList()) {
             if (!OPERATIONS.contains(operation)) {
                 throw usage("the operation must be one of " + String.join(", ", OPERATIONS) + ", not '"
-                        + shown(operation) + "'");
+                        + Text.excerpt(operation, 100) + "'");
             }
         }
         Set<Mode> modes = new HashSet<>();
         for (String mode : s.getModesList()) {
             modes.add(Mode.of(mode)
-                    .orElseThrow(() -> usage("the mode must be soft or full-stop, not '" + shown(mode) + "'")));
+                    .orElseThrow(() -> usage("the mode must be soft or full-stop, not '" + Text.excerpt(mode, 100) + "'")));
         }
         return new Scope(new TreeSet<>(s.getClustersList()), new TreeSet<>(s.getOperationsList()), modes);
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.rights;
 
+import dev.rota.contract.Text;
 import com.google.common.base.Ascii;
 import com.google.common.collect.Maps;
 import dev.rota.contract.OperationKind;
@@ -373,7 +374,7 @@ public final class ClusterRights {
     }
 
     private void requireKnown(boolean permitted, String reference) throws Refusal {
-        require(permitted, "'" + Ascii.truncate(reference.replaceAll("[^ -~]", "?"), 80, "...") + "' is unknown there");
+        require(permitted, "'" + Text.shorten(reference.replaceAll("[^ -~]", "?"), 80) + "' is unknown there");
     }
 
     private void require(boolean permitted, String otherwise) throws Refusal {

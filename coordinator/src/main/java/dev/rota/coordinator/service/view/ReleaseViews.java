@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.contract.Text;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
@@ -92,8 +93,8 @@ public final class ReleaseViews {
 
     private static NoteHop hop(FoundHop h) {
         return NoteHop.newBuilder()
-                .setFrom(h.from().map(from -> cut(from.text())).orElse(""))
-                .setTo(cut(h.to().text()))
+                .setFrom(h.from().map(from -> Text.prefix(from.text(), MAX_TEXT)).orElse(""))
+                .setTo(Text.prefix(h.to().text(), MAX_TEXT))
                 .setFile(h.file())
                 .setFirstLine(h.firstLine())
                 .setLastLine(h.lastLine())
@@ -108,7 +109,4 @@ public final class ReleaseViews {
                 .build();
     }
 
-    private static String cut(String text) {
-        return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT);
-    }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.web.oidc;
 
+import dev.rota.contract.Text;
 import com.google.common.base.Ascii;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.proc.BadJOSEException;
@@ -158,7 +159,7 @@ public final class IdentityProvider {
     }
 
     private static String printable(@Nullable Object text) {
-        return Ascii.truncate(String.valueOf(text).replaceAll("\\p{Cntrl}", " "), 500, "...");
+        return Text.shorten(String.valueOf(text).replaceAll("\\p{Cntrl}", " "), 500);
     }
 
     private static Refusal denied(String why) {

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.compose.layer;
 
+import dev.rota.contract.Text;
 import static dev.rota.agent.action.compose.host.ComposeFailure.failed;
 import static dev.rota.agent.action.compose.host.ComposeFailure.refused;
 import static dev.rota.agent.action.compose.host.ServiceRecords.SECURED;
@@ -69,7 +70,7 @@ public record LayerGuard(LayerContext service) {
         String place = first.getValue().first().toString();
         int others = places.values().stream().mapToInt(Set::size).sum() - 1;
         return first.getKey().service() + " would lose "
-                + (place.length() > LONGEST_PLACE ? place.substring(0, LONGEST_PLACE) + "..." : place)
+                + Text.excerpt(place, LONGEST_PLACE)
                 + ", which is in no mount" + (others == 0 ? "" : ", and " + others + " more")
                 + ". To move that to a volume, run 'sh " + new FileMove(service).script(places.keySet())
                 + "'. To give it up, add it to skip";

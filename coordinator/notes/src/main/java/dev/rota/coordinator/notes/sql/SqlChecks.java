@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes.sql;
 
+import dev.rota.contract.Text;
 import dev.rota.coordinator.notes.sql.SqlStatement.Effect;
 import java.util.ArrayList;
 import java.util.List;
@@ -342,6 +343,6 @@ final class SqlChecks {
 
     private static String shorten(String text) {
         String line = text.lines().findFirst().orElse("").strip();
-        return line.length() > 40 ? line.substring(0, 40) + "..." : line;
+        return Text.excerpt(line, 40);
     }
 }
