@@ -1,5 +1,6 @@
 package dev.rota.cli;
 
+import dev.rota.contract.ProgressText;
 import dev.rota.internal.ShellWords;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
@@ -44,7 +45,7 @@ class ArchitectureTest {
                             "java.util..",
                             "java.time..",
                             "org.jspecify.annotations")
-                    .or(belongToAnyOf(OperationKind.class, RefusalCode.class, Markup.class, ShellWords.class, Snapshot.class)));
+                    .or(belongToAnyOf(OperationKind.class, RefusalCode.class, Markup.class, ShellWords.class, ProgressText.class, Snapshot.class)));
 
     @ArchTest
     static final ArchRule viewsReadNoClock = noClasses()

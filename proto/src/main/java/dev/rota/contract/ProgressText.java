@@ -6,7 +6,6 @@ import java.util.Locale;
 
 /** Formats the progress of a transfer, alike for step logs and rollout views. */
 public final class ProgressText {
-    private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB");
 
     private ProgressText() {}
 
@@ -25,13 +24,14 @@ public final class ProgressText {
         return (left.toMinutes() > 0 ? left.toMinutes() + "m" : "") + left.toSecondsPart() + "s";
     }
 
-    private static String size(long bytes) {
-        double value = bytes / 1024.0;
+    /** {@code 512 B}, {@code 1.5 KiB}, {@code 12.3 MiB}. */
+    public static String size(long bytes) {
+        double value = bytes;
         int unit = 0;
-        while (value >= 1024 && unit < UNITS.size() - 1) {
+        while (value >= 1024) {
             value /= 1024;
             unit++;
         }
-        return String.format(Locale.ROOT, "%.1f %s", value, UNITS.get(unit));
+        return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %ciB", value, "KMGTPE".charAt(unit - 1));
     }
 }

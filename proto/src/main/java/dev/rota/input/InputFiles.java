@@ -1,5 +1,6 @@
 package dev.rota.input;
 
+import org.apache.commons.io.FileUtils;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -64,15 +65,9 @@ public final class InputFiles {
                 }
             }
         }
-        throw new FileSystemException(file.toString(), null, "the file is larger than " + size(maxBytes));
+        throw new FileSystemException(file.toString(), null, "the file is larger than " + FileUtils.byteCountToDisplaySize(maxBytes));
     }
 
-    private static String size(int bytes) {
-        if (bytes % (1 << 20) == 0) {
-            return (bytes >> 20) + " MB";
-        }
-        return bytes % (1 << 10) == 0 ? (bytes >> 10) + " KB" : bytes + " bytes";
-    }
 
     private static FileSystemException withCause(FileSystemException failure, IOException cause) {
         failure.initCause(cause);

@@ -1,18 +1,23 @@
 package dev.rota.cli.view.layout;
 
+import dev.rota.contract.ProgressText;
 import dev.rota.summary.Durations;
 import java.time.Duration;
 import java.util.Locale;
 
 /** Formats durations and sizes independently of the locale. */
 public final class Units {
-    private static final String[] BINARY = {"B", "KiB", "MiB", "GiB", "TiB", "PiB", "EiB"};
 
     private Units() {}
 
     /** See {@link Durations#elapsed}. */
     public static String elapsed(Duration time) {
         return Durations.elapsed(time);
+    }
+
+    /** See {@link ProgressText#size}. */
+    public static String size(long bytes) {
+        return ProgressText.size(bytes);
     }
 
     /** See {@link Durations#setting}. */
@@ -27,14 +32,4 @@ public final class Units {
         return (days > 0 ? days + "d" : "") + (days > 0 && rest == 0 ? "" : setting(rest * 1000));
     }
 
-    /** {@code 512 B}, {@code 1.5 KiB}, {@code 12.3 MiB}. */
-    public static String size(long bytes) {
-        double value = bytes;
-        int unit = 0;
-        while (value >= 1024 && unit < BINARY.length - 1) {
-            value /= 1024;
-            unit++;
-        }
-        return unit == 0 ? bytes + " B" : String.format(Locale.ROOT, "%.1f %s", value, BINARY[unit]);
-    }
 }
