@@ -1,5 +1,6 @@
 package dev.rota.coordinator;
 
+import dev.rota.input.EncodedText;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
@@ -110,7 +111,8 @@ class ArchitectureTest {
                             ImageTag.class,
                             ComposeProducts.class,
                             Markup.class))
-                    .or(resideInAnyPackage(PARSING))
+                    .or(belongToAnyOf(EncodedText.class))
+.or(resideInAnyPackage(PARSING))
                     .or(resideInAPackage("org.dmfs..")));
 
     /** Only the reader of notes decodes and parses, and it does nothing else: no file, no pattern that could run away. */

@@ -36,19 +36,23 @@ public final class InputFiles {
         }
     }
 
-    /** The text of a UTF-8 file of at most {@code maxBytes}, without the byte order mark that Windows editors add. */
+    /** The {@linkplain EncodedText text} of a file of at most {@code maxBytes}, without its byte order mark. */
     public static String text(Path file, int maxBytes) throws FileSystemException {
-        String text = verbatimText(file, maxBytes);
-        return text.startsWith("\uFEFF") ? text.substring(1) : text;
+        return decode(file, EncodedText.of(bytes(file, maxBytes)));
     }
 
     /** Like {@link #text}, but keeps a byte order mark, for text that is hashed or written back. */
     public static String verbatimText(Path file, int maxBytes) throws FileSystemException {
-        ByteBuffer bytes = ByteBuffer.wrap(bytes(file, maxBytes));
+        EncodedText text = EncodedText.of(bytes(file, maxBytes));
+        text.content().rewind();
+        return decode(file, text);
+    }
+
+    private static String decode(Path file, EncodedText text) throws FileSystemException {
         try {
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+            return text.decode();
         } catch (CharacterCodingException e) {
-            throw withCause(new FileSystemException(file.toString(), null, "the file is not UTF-8 text"), e);
+            throw withCause(new FileSystemException(file.toString(), null, "the file is not " + text.charset() + " text"), e);
         }
     }
 

@@ -72,7 +72,7 @@ class ScriptReaderTest {
         "link, a link leads out",
         "., not a regular file",
         "empty, the file is empty",
-        "utf16, not UTF-8",
+        "latin1, not UTF-8",
         "binary, U+0000 in line 2",
         "huge, the file is larger than 1 MB",
         "large, together are larger than 1 MB"
@@ -80,7 +80,7 @@ class ScriptReaderTest {
     void aBadFileIsReportedAtItsReference(String path, String message) throws IOException {
         Path recipe = write("shop.yaml", RECIPE.formatted(REFERENCE.replace("v.sh", path)));
         Files.createSymbolicLink(recipe.resolveSibling("link"), write("../outside", "true\n"));
-        Files.writeString(recipe.resolveSibling("utf16"), "true\n", StandardCharsets.UTF_16);
+        Files.writeString(recipe.resolveSibling("latin1"), "echo \u00e9\n", StandardCharsets.ISO_8859_1);
         write("empty", "\n");
         write("binary", "a\n\0");
         write("huge", "#".repeat(RecipeLoader.MAX_BYTES + 1));

@@ -1,5 +1,8 @@
 package dev.rota.input;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.charset.Charset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class InputFilesTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aByteOrderMarkChoosesTheEncodingAndIsKeptOnlyOnRequest(String charset, @TempDir Path temporary) throws IOException {
+        Path file = Files.write(temporary.resolve("marked"), "\uFEFFcaf\u00e9\r\n".getBytes(Charset.forName(charset)));
+
+        assertThat(InputFiles.text(file, 100)).isEqualTo("caf\u00e9\r\n");
+        assertThat(InputFiles.verbatimText(file, 100)).isEqualTo("\uFEFFcaf\u00e9\r\n");
+    }
+
     @Test
     void theLimitIsInclusive(@TempDir Path directory) throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "12345");

@@ -102,7 +102,6 @@ class SecretParametersTest {
             delimiter = '|',
             value = {
                 "{file: pw} | UTF-8 | rw-r--r-- | is accessible to other users (rw-r--r--); run: chmod 600",
-                "{file: pw} | UTF-16 | rw------- | the file is not UTF-8 text",
                 "{file: pw} | UTF-16LE | rw------- | has a control character",
                 "{file: absent} | UTF-8 | rw------- | absent: there is no such file",
                 "{file: tls} | UTF-8 | rw------- | this is a directory",

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.input.EncodedText;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -42,8 +43,7 @@ final class KeyFile {
 
     /** Each armored block without the indentation, blank lines and encoding that a web page or an editor gave it. */
     private static List<byte[]> blocks(byte[] file) throws IOException {
-        boolean wide = file.length > 1 && (file[0] & 0xFE) == 0xFE;
-        String text = new String(file, wide ? UTF_16 : UTF_8).replace('\u00a0', ' ');
+        String text = EncodedText.of(file).decodeLeniently().replace('\u00a0', ' ');
         String[] parts = text.split(BEGIN, -1);
         if (parts.length < text.split(END, -1).length) {
             throw new IOException("a key does not begin");

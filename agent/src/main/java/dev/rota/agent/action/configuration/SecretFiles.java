@@ -1,5 +1,6 @@
 package dev.rota.agent.action.configuration;
 
+import dev.rota.input.EncodedText;
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
@@ -56,7 +57,7 @@ public final class SecretFiles {
         try {
             Path file = Path.of(name);
             return Files.isRegularFile(file)
-                    ? new String(InputFiles.bytes(file, MAX_BYTES), StandardCharsets.UTF_8).replace("\uFEFF", "")
+                    ? EncodedText.of(InputFiles.bytes(file, MAX_BYTES)).decodeLeniently()
                     : "";
         } catch (IOException | InvalidPathException e) {
             LOG.debug("cannot look for secrets in {}", name, e);

@@ -1,5 +1,7 @@
 package dev.rota.cli.command.catalogue;
 
+import java.nio.charset.CharacterCodingException;
+import dev.rota.input.EncodedText;
 import dev.rota.cli.client.LocalNote;
 import dev.rota.contract.Digest;
 import dev.rota.notefile.NoteNames;
@@ -55,13 +57,11 @@ record UnreadNote(String path, String reason) {
     }
 
     private static boolean isText(byte[] bytes) {
-        boolean wide = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE && (bytes[0] ^ bytes[1]) == 1;
-        Charset charset = wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        if (charset.newDecoder().decode(ByteBuffer.wrap(bytes), text, true).isError()) {
+        try {
+            String text = EncodedText.of(bytes).decode();
+            return text.indexOf('\0') < 0 && !text.isBlank();
+        } catch (CharacterCodingException e) {
             return false;
         }
-        String decoded = text.flip().toString();
-        return decoded.indexOf('\0') < 0 && !decoded.replace('\ufeff', ' ').isBlank();
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.artifact.source;
 
+import dev.rota.input.EncodedText;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
@@ -55,7 +56,7 @@ final class CurrentReleases {
                 .read(URI.create(url), Downloads.MAX_METADATA)
                 .orElseThrow(() -> new IOException(url + " does not exist"));
         try {
-            if (JsonParser.parseString(Downloads.text(file)) instanceof JsonObject releases) {
+            if (JsonParser.parseString(EncodedText.of(file).decodeLeniently()) instanceof JsonObject releases) {
                 releases.keySet().stream()
                         .filter(name -> name.matches("[\\d.]+"))
                         .forEach(name -> Version.tryParse(name).ifPresent(listed::add));

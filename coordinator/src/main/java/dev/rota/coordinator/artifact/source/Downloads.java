@@ -1,5 +1,6 @@
 package dev.rota.coordinator.artifact.source;
 
+import dev.rota.input.EncodedText;
 import dev.rota.file.Digests;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
@@ -186,7 +187,7 @@ final class Downloads {
         List<String> expected = new ArrayList<>(file.sha256().isEmpty() ? List.of() : List.of(file.sha256()));
         if (file.checksums().isPresent()) {
             try {
-                expected.add(Checksums.of(file.url().getPath(), text(checksums))
+                expected.add(Checksums.of(file.url().getPath(), EncodedText.of(checksums).decodeLeniently())
                         .orElseThrow(() -> new VerificationException(
                                 "the published checksums have no SHA-256 for " + Download.fileName(file.url()))));
             } catch (IllegalArgumentException e) {
@@ -224,11 +225,6 @@ final class Downloads {
         }
     }
 
-    /** UTF-8, or UTF-16 with a byte order mark. */
-    static String text(byte[] bytes) {
-        boolean wide = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE;
-        return new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
-    }
 
     private byte[] required(URI url) throws IOException {
         return read(url, MAX_METADATA).orElseThrow(() -> new VerificationException(shown(url) + " does not exist"));

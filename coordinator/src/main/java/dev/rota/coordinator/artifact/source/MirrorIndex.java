@@ -1,5 +1,6 @@
 package dev.rota.coordinator.artifact.source;
 
+import dev.rota.input.EncodedText;
 import dev.rota.contract.Version;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.YamlDocument;
@@ -49,7 +50,7 @@ record MirrorIndex(URI directory, Optional<List<Entry>> releases, Optional<List<
             return new MirrorIndex(directory, Optional.empty(), Optional.empty());
         }
         try {
-            YamlMap map = YamlDocument.parse(Downloads.text(bytes.get()), Downloads.shown(url))
+            YamlMap map = YamlDocument.parse(EncodedText.of(bytes.get()).decodeLeniently(), Downloads.shown(url))
                     .map();
             map.allowOnly("releases", "notes");
             Set<Version> seen = new TreeSet<>();

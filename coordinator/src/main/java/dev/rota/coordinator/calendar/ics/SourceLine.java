@@ -1,5 +1,6 @@
 package dev.rota.coordinator.calendar.ics;
 
+import dev.rota.input.EncodedText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,10 +41,9 @@ record SourceLine(int number, String text) {
 
     /** One character per byte. UTF-16, which PowerShell writes, is converted to UTF-8 first. */
     private static String undecoded(byte[] file) {
-        String bytes = new String(file, StandardCharsets.ISO_8859_1);
-        return bytes.startsWith("\377\376") || bytes.startsWith("\376\377")
-                ? undecoded(new String(file, StandardCharsets.UTF_16).getBytes(StandardCharsets.UTF_8))
-                : bytes;
+        EncodedText text = EncodedText.of(file);
+        boolean utf8 = text.charset().equals(StandardCharsets.UTF_8);
+        return new String(utf8 ? file : text.decodeLeniently().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
     private static String decode(String bytes) {

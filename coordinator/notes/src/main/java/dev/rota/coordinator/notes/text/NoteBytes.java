@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes.text;
 
+import dev.rota.input.EncodedText;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -17,29 +18,13 @@ public final class NoteBytes {
         if (bytes.length > MAX_BYTES) {
             return new Note.Unreadable(path, "is larger than " + (MAX_BYTES >> 20) + " MiB");
         }
-        Charset charset = StandardCharsets.UTF_8;
-        int skip = 0;
-        if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
-            skip = 3;
-        } else if (startsWith(bytes, 0xFE, 0xFF)) {
-            charset = StandardCharsets.UTF_16BE;
-            skip = 2;
-        } else if (startsWith(bytes, 0xFF, 0xFE)) {
-            charset = StandardCharsets.UTF_16LE;
-            skip = 2;
-        }
-        ByteBuffer in = ByteBuffer.wrap(bytes, skip, bytes.length - skip);
+        EncodedText text = EncodedText.of(bytes);
         try {
-            String text = charset.newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPORT)
-                    .onUnmappableCharacter(CodingErrorAction.REPORT)
-                    .decode(in)
-                    .toString();
-            return check(path, text);
+            return check(path, text.decode());
         } catch (CharacterCodingException e) {
             return new Note.Unreadable(
                     path,
-                    "is not " + charset.name() + " text (" + e.getMessage() + " at byte " + in.position()
+                    "is not " + text.charset() + " text (" + e.getMessage() + " at byte " + text.content().position()
                             + "): save it as UTF-8");
         }
     }
@@ -55,15 +40,4 @@ public final class NoteBytes {
         return SourceText.of(path, text);
     }
 
-    private static boolean startsWith(byte[] bytes, int... mark) {
-        if (bytes.length < mark.length) {
-            return false;
-        }
-        for (int i = 0; i < mark.length; i++) {
-            if ((bytes[i] & 0xFF) != mark[i]) {
-                return false;
-            }
-        }
-        return true;
-    }
 }
