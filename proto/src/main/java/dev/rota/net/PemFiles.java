@@ -1,5 +1,6 @@
 package dev.rota.net;
 
+import java.security.spec.InvalidKeySpecException;
 import dev.rota.input.InputFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,7 +25,6 @@ public final class PemFiles {
     private static final int MAX_BYTES = 1 << 20;
     private static final Pattern CERTIFICATE =
             Pattern.compile("-----BEGIN ((?:X509 |TRUSTED )?CERTIFICATE|PKCS7)-----([^-]*)");
-    private static final Pattern KEY = Pattern.compile("-----BEGIN (RSA |EC |)PRIVATE KEY-----([^-]*)");
 
     private PemFiles() {}
 
@@ -59,26 +59,10 @@ public final class PemFiles {
 
     /** The unencrypted RSA or EC key of a PEM file in PKCS#8, PKCS#1 or SEC 1 format. */
     public static PrivateKey key(Path file) throws TlsFileException {
-        String text = new String(read(file), StandardCharsets.ISO_8859_1);
-        if (text.contains("BEGIN ENCRYPTED PRIVATE KEY") || text.contains("Proc-Type: 4,ENCRYPTED")) {
-            throw new TlsFileException(
-                    file, "is encrypted; remove the passphrase with: openssl pkey -in FILE -out NEW");
-        }
-        Matcher block = KEY.matcher(text);
-        if (!block.find()) {
-            throw new TlsFileException(
-                    file,
-                    "has no PEM private key; convert DER with 'openssl pkey', and PKCS#12 with 'openssl pkcs12 -nodes'");
-        }
         try {
-            byte[] der = Base64.getMimeDecoder().decode(block.group(2));
-            return switch (block.group(1)) {
-                case "RSA " -> PrivateKeys.fromPkcs1(der);
-                case "EC " -> PrivateKeys.fromSec1(der);
-                default -> PrivateKeys.fromPkcs8(der);
-            };
-        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new TlsFileException(file, "has a damaged or unsupported key; " + PrivateKeys.ADVICE, e);
+            return PrivateKeys.fromPem(new String(read(file), StandardCharsets.ISO_8859_1));
+        } catch (InvalidKeySpecException e) {
+            throw new TlsFileException(file, String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -1,5 +1,8 @@
 package dev.rota.net;
 
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.util.Base64;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -19,7 +22,7 @@ import java.util.Set;
 
 /** Decodes private keys. The JDK reads only PKCS#8 (RFC 5208), so the older formats are wrapped in it. */
 public final class PrivateKeys {
-    static final String ADVICE = "use RSA, or EC with the named curve P-256 or P-384";
+    private static final Pattern KEY = Pattern.compile("-----BEGIN (RSA |EC |)PRIVATE KEY-----([^-]*)");
 
     private static final String RSA_ALGORITHM = "06092a864886f70d0101010500";
     private static final String EC_ALGORITHM = "06072a8648ce3d0201";
@@ -33,7 +36,30 @@ public final class PrivateKeys {
 
     private PrivateKeys() {}
 
-    static PrivateKey fromPkcs8(byte[] der) throws GeneralSecurityException, IOException {
+    /** The unencrypted RSA or EC key in a PEM text. The message of a failure follows the name of the source. */
+    public static PrivateKey fromPem(String text) throws InvalidKeySpecException {
+        if (text.contains("BEGIN ENCRYPTED PRIVATE KEY") || text.contains("Proc-Type: 4,ENCRYPTED")) {
+            throw new InvalidKeySpecException("is encrypted; remove the passphrase with: openssl pkey -in FILE -out NEW");
+        }
+        Matcher block = KEY.matcher(text);
+        if (!block.find()) {
+            throw new InvalidKeySpecException(
+                    "has no PEM private key; convert DER with 'openssl pkey', and PKCS#12 with 'openssl pkcs12 -nodes'");
+        }
+        try {
+            byte[] der = Base64.getMimeDecoder().decode(block.group(2));
+            return switch (block.group(1)) {
+                case "RSA " -> fromPkcs1(der);
+                case "EC " -> fromSec1(der);
+                default -> fromPkcs8(der);
+            };
+        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
+            throw new InvalidKeySpecException(
+                    "has a damaged or unsupported key; use RSA, or EC with the named curve P-256 or P-384", e);
+        }
+    }
+
+    private static PrivateKey fromPkcs8(byte[] der) throws GeneralSecurityException, IOException {
         ECPrivateKey key;
         try {
             key = (ECPrivateKey) KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(der));
@@ -48,12 +74,12 @@ public final class PrivateKeys {
         return key;
     }
 
-    static PrivateKey fromPkcs1(byte[] der) throws GeneralSecurityException, IOException {
+    private static PrivateKey fromPkcs1(byte[] der) throws GeneralSecurityException, IOException {
         return wrap(encode(SEQUENCE, HexFormat.of().parseHex(RSA_ALGORITHM)), der);
     }
 
     /** RFC 5915: a version, the secret, and the curve. */
-    static PrivateKey fromSec1(byte[] der) throws GeneralSecurityException, IOException {
+    private static PrivateKey fromSec1(byte[] der) throws GeneralSecurityException, IOException {
         try {
             ByteBuffer fields = ByteBuffer.wrap(next(ByteBuffer.wrap(der), SEQUENCE));
             next(fields, INTEGER);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.net.PemFiles;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.enrollment.RotaCertificates;
 import dev.rota.input.InputFiles;
@@ -25,7 +26,6 @@ public final class Authority {
     private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3652);
     static final String CERTIFICATE_FILE = "ca.pem";
     static final String KEY_FILE = "ca-key.pem";
-    private static final int MAX_FILE_BYTES = 1 << 20;
 
     private final X509Certificate certificate;
     private final PrivateKey key;
@@ -73,8 +73,8 @@ public final class Authority {
         }
         PrivateFiles.requirePrivate(keyFile);
         return new Authority(
-                Pem.certificate(InputFiles.text(certificateFile, MAX_FILE_BYTES), certificateFile.toString()),
-                Pem.ecKey(InputFiles.text(keyFile, MAX_FILE_BYTES), keyFile.toString()),
+                PemFiles.certificates(certificateFile).get(0),
+                PemFiles.key(keyFile),
                 clock);
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.security;
 
+import java.security.spec.InvalidKeySpecException;
 import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.enrollment.IdentityFiles;
@@ -58,7 +59,12 @@ public final class AuthorityStore {
 
     /** Stores the key of a trusted authority. */
     public synchronized void install(String keyPem) throws IOException {
-        PrivateKey key = Pem.ecKey(keyPem, "the received key");
+        PrivateKey key;
+        try {
+            key = PrivateKeys.fromPem(keyPem);
+        } catch (InvalidKeySpecException e) {
+            throw new IOException("the received key " + e.getMessage(), e);
+        }
         X509Certificate certificate = trusted.stream()
                 .filter(c -> PrivateKeys.arePair(key, c.getPublicKey()))
                 .findFirst()

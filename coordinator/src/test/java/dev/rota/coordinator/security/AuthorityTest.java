@@ -1,5 +1,8 @@
 package dev.rota.coordinator.security;
 
+import java.security.cert.CertificateException;
+import dev.rota.enrollment.RotaCertificates;
+import dev.rota.net.PemFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -67,7 +70,7 @@ class AuthorityTest {
     }
 
     @Test
-    void nothingIsEverOverwritten() throws IOException {
+    void nothingIsEverOverwritten() throws IOException, CertificateException {
         Path ca = directory.resolve("ca");
         Credentials agent = Authority.init(ca, "rota-1", CLOCK).issueAgent("n1");
         agent.writeTo(directory.resolve("n1"));
@@ -79,7 +82,7 @@ class AuthorityTest {
     }
 
     @Test
-    void keysAreForTheOwnerAlone() throws IOException {
+    void keysAreForTheOwnerAlone() throws IOException, CertificateException {
         Authority.init(directory.resolve("ca"), "rota-1", CLOCK)
                 .issueAgent("n1")
                 .writeTo(directory.resolve("n1"));
@@ -92,7 +95,7 @@ class AuthorityTest {
     }
 
     @Test
-    void aKeyThatOthersMayReadIsRefused() throws IOException {
+    void aKeyThatOthersMayReadIsRefused() throws IOException, CertificateException {
         Path key = directory.resolve("ca/ca-key.pem");
         Authority.init(directory.resolve("ca"), "rota-1", CLOCK);
         Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r-----"));
@@ -111,7 +114,7 @@ class AuthorityTest {
     }
 
     @Test
-    void aNameThatCouldBeMistakenIsRefused() throws IOException {
+    void aNameThatCouldBeMistakenIsRefused() throws IOException, CertificateException {
         Authority authority = Authority.init(directory.resolve("ca"), "rota-1", CLOCK);
 
         assertThatThrownBy(() -> authority.issueAgent("n1?role=admin")).isInstanceOf(IllegalArgumentException.class);
@@ -119,15 +122,15 @@ class AuthorityTest {
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
-    private String mode(String file) throws IOException {
+    private String mode(String file) throws IOException, CertificateException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(file)));
     }
 
-    private static X509Certificate certificate(Credentials credentials) throws IOException {
-        return Pem.certificate(credentials.certificate(), "test");
+    private static X509Certificate certificate(Credentials credentials) throws IOException, CertificateException {
+        return RotaCertificates.parse(credentials.certificate());
     }
 
-    private static X509Certificate read(Path file) throws IOException {
-        return Pem.certificate(Files.readString(file), file.toString());
+    private static X509Certificate read(Path file) throws IOException, CertificateException {
+        return PemFiles.certificates(file).get(0);
     }
 }

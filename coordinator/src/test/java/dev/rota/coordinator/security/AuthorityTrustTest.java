@@ -1,5 +1,6 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.enrollment.RotaCertificates;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,14 +25,14 @@ class AuthorityTrustTest {
     private X509TrustManager trust;
 
     @BeforeEach
-    void trustOneAuthority() throws IOException {
+    void trustOneAuthority() throws IOException, CertificateException {
         authority = Authority.init(directory.resolve("ca"), "rota-1", Instant::now);
         trust = AuthorityTrust.in(directory.resolve("ca/ca.pem"));
     }
 
     private void client(Credentials credentials) throws CertificateException, IOException {
         trust.checkClientTrusted(
-                new X509Certificate[] {Pem.certificate(credentials.certificate(), "cert.pem")}, "ECDHE_ECDSA");
+                new X509Certificate[] {RotaCertificates.parse(credentials.certificate())}, "ECDHE_ECDSA");
     }
 
     @Test
@@ -43,27 +44,27 @@ class AuthorityTrustTest {
     }
 
     @Test
-    void anotherAuthorityOfTheSameNameIsNot() throws IOException {
+    void anotherAuthorityOfTheSameNameIsNot() throws IOException, CertificateException {
         Authority stranger = Authority.init(directory.resolve("stranger"), "rota-1", Instant::now);
         assertThatThrownBy(() -> client(stranger.issueAgent("n1"))).isInstanceOf(CertificateException.class);
     }
 
     @Test
-    void aCertificateThatHasEndedIsNot() throws IOException {
+    void aCertificateThatHasEndedIsNot() throws IOException, CertificateException {
         Authority before = Authority.open(
                 directory.resolve("ca"), () -> Instant.now().minus(Authority.CLIENT_VALIDITY.plus(Duration.ofDays(1))));
         assertThatThrownBy(() -> client(before.issueAgent("n1"))).isInstanceOf(CertificateException.class);
     }
 
     @Test
-    void anAgentIsNoServer() throws IOException {
-        X509Certificate agent = Pem.certificate(authority.issueAgent("n1").certificate(), "cert.pem");
+    void anAgentIsNoServer() throws IOException, CertificateException {
+        X509Certificate agent = RotaCertificates.parse(authority.issueAgent("n1").certificate());
         assertThatThrownBy(() -> trust.checkServerTrusted(new X509Certificate[] {agent}, "ECDHE_ECDSA"))
                 .isInstanceOf(CertificateException.class);
     }
 
     @Test
-    void aFileWithoutCertificatesIsNamed() throws IOException {
+    void aFileWithoutCertificatesIsNamed() throws IOException, CertificateException {
         Path empty = Files.writeString(directory.resolve("empty.pem"), "");
         assertThatThrownBy(() -> AuthorityTrust.in(empty))
                 .isInstanceOf(IOException.class)

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.security;
 
+import dev.rota.enrollment.RotaCertificates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -33,14 +34,14 @@ class VerifiedCertificateCacheTest {
     private int asked;
 
     @BeforeEach
-    void oneAuthority() throws IOException {
+    void oneAuthority() throws IOException, CertificateException {
         authority = Authority.init(directory.resolve("ca"), "rota-1", Instant::now);
         ca = directory.resolve("ca/ca.pem");
         file = directory.resolve("known");
     }
 
     /** Counts how often the real check is made. */
-    private X509ExtendedTrustManager trust(VerifiedCertificateCache known) throws IOException {
+    private X509ExtendedTrustManager trust(VerifiedCertificateCache known) throws IOException, CertificateException {
         return known.before(new DelegatingTrustManager(AuthorityTrust.in(ca)) {
             @Override
             protected void check(X509Certificate[] chain, boolean client, Check real) throws CertificateException {
@@ -55,8 +56,8 @@ class VerifiedCertificateCacheTest {
         trust.checkClientTrusted(new X509Certificate[] {certificate}, "UNKNOWN", (@Nullable SSLEngine) null);
     }
 
-    private static X509Certificate agent(Authority by) throws IOException {
-        return Pem.certificate(by.issueAgent("n1").certificate(), "cert.pem");
+    private static X509Certificate agent(Authority by) throws IOException, CertificateException {
+        return RotaCertificates.parse(by.issueAgent("n1").certificate());
     }
 
     @Test
@@ -85,7 +86,7 @@ class VerifiedCertificateCacheTest {
     }
 
     @Test
-    void aStrangerIsNeverRemembered() throws IOException {
+    void aStrangerIsNeverRemembered() throws IOException, CertificateException {
         X509Certificate stranger = agent(Authority.init(directory.resolve("other"), "rota-1", Instant::now));
         X509ExtendedTrustManager trust = trust(VerifiedCertificateCache.in(file, ca));
         assertThatThrownBy(() -> client(trust, stranger)).isInstanceOf(CertificateException.class);
@@ -95,7 +96,7 @@ class VerifiedCertificateCacheTest {
     }
 
     @Test
-    void aKnownCertificateStillEnds() throws IOException {
+    void aKnownCertificateStillEnds() throws IOException, CertificateException {
         Authority before = Authority.open(
                 directory.resolve("ca"), () -> Instant.now().minus(Authority.CLIENT_VALIDITY.plus(Duration.ofDays(1))));
         X509Certificate ended = agent(before);
@@ -118,8 +119,8 @@ class VerifiedCertificateCacheTest {
 
     @Test
     void aServerIsInspectedEachTime() throws IOException, CertificateException {
-        X509Certificate server = Pem.certificate(
-                authority.issueCoordinator("c1", List.of("127.0.0.1")).certificate(), "cert.pem");
+        X509Certificate server = RotaCertificates.parse(
+                authority.issueCoordinator("c1", List.of("127.0.0.1")).certificate());
         X509ExtendedTrustManager trust = trust(VerifiedCertificateCache.none());
         for (int i = 0; i < 2; i++) {
             trust.checkServerTrusted(new X509Certificate[] {server}, "UNKNOWN", (@Nullable Socket) null);
