@@ -1,7 +1,5 @@
 package dev.rota.cli;
 
-import dev.rota.contract.ProgressText;
-import dev.rota.internal.ShellWords;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -21,8 +19,10 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.ProgressText;
 import dev.rota.contract.RefusalCode;
 import dev.rota.internal.Markup;
+import dev.rota.internal.ShellWords;
 import dev.rota.internal.restic.Snapshot;
 import java.time.Instant;
 import java.util.Map;
@@ -45,7 +45,13 @@ class ArchitectureTest {
                             "java.util..",
                             "java.time..",
                             "org.jspecify.annotations")
-                    .or(belongToAnyOf(OperationKind.class, RefusalCode.class, Markup.class, ShellWords.class, ProgressText.class, Snapshot.class)));
+                    .or(belongToAnyOf(
+                            OperationKind.class,
+                            RefusalCode.class,
+                            Markup.class,
+                            ShellWords.class,
+                            ProgressText.class,
+                            Snapshot.class)));
 
     @ArchTest
     static final ArchRule viewsReadNoClock = noClasses()

@@ -1,6 +1,5 @@
 package dev.rota.coordinator;
 
-import dev.rota.input.EncodedText;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
@@ -30,6 +29,7 @@ import dev.rota.coordinator.ledger.WithCoordinatorState;
 import dev.rota.coordinator.rollout.state.WithRolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.service.OperatorWiring;
+import dev.rota.input.EncodedText;
 import dev.rota.internal.CopyFacts;
 import dev.rota.internal.Markup;
 import dev.rota.internal.ReplacedFacts;
@@ -112,7 +112,7 @@ class ArchitectureTest {
                             ComposeProducts.class,
                             Markup.class))
                     .or(belongToAnyOf(EncodedText.class))
-.or(resideInAnyPackage(PARSING))
+                    .or(resideInAnyPackage(PARSING))
                     .or(resideInAPackage("org.dmfs..")));
 
     /** Only the reader of notes decodes and parses, and it does nothing else: no file, no pattern that could run away. */
@@ -308,7 +308,7 @@ class ArchitectureTest {
                     "..coordinator.app..")
             .should()
             .dependOnClassesThat(assignableTo(Files.class)
-.or(resideInAPackage("dev.rota.file"))
+                    .or(resideInAPackage("dev.rota.file"))
                     .or(resideInAnyPackage("java.nio.channels"))
                     .or(assignableTo(java.io.File.class)));
 

@@ -1,11 +1,10 @@
 package dev.rota.archive;
 
-import dev.rota.contract.Digest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.rota.contract.Digest;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;

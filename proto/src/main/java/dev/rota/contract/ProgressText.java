@@ -1,7 +1,6 @@
 package dev.rota.contract;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 
 /** Formats the progress of a transfer, alike for step logs and rollout views. */

@@ -5,18 +5,9 @@ import dev.rota.net.CertificateChains;
 import dev.rota.net.PemFiles;
 import dev.rota.net.TlsFileException;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.cert.CertificateException;
@@ -24,7 +15,6 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -76,7 +66,8 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
             for (Matcher block = CERTIFICATE.matcher(text); block.find(); ) {
                 if (Arrays.equals(Base64.getMimeDecoder().decode(block.group(1)), old.getEncoded())) {
                     String renewed = text.substring(0, block.start()) + pem.strip() + text.substring(block.end());
-                    DurableFiles.replace(file, renewed.getBytes(StandardCharsets.ISO_8859_1), Files.getPosixFilePermissions(file));
+                    DurableFiles.replace(
+                            file, renewed.getBytes(StandardCharsets.ISO_8859_1), Files.getPosixFilePermissions(file));
                     return;
                 }
             }
@@ -122,10 +113,7 @@ public record IdentityFiles(Path ca, Path certificate, Path key) {
         return key.resolveSibling(key.getFileName() + ".pending");
     }
 
-
-
     private static Path directoryOf(Path file) {
         return Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
     }
-
 }

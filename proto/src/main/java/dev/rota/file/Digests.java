@@ -6,8 +6,6 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.function.LongConsumer;
 
 /** SHA-256 of files and streams, in lower-case hexadecimal. */
@@ -18,8 +16,6 @@ public final class Digests {
     private static final int SLICE = 2048;
 
     private Digests() {}
-
-
 
     /** Feeds the start of a buffer in slices: the JVM switches to the processor's SHA instructions by the number of calls. */
     public static void update(MessageDigest digest, byte[] buffer, int length) {
@@ -46,7 +42,6 @@ public final class Digests {
         return total;
     }
 
-
     public static String of(Path file) throws IOException {
         return of(file, bytes -> {});
     }
@@ -68,5 +63,4 @@ public final class Digests {
         feed(digest, in, progress);
         return Digest.hex(digest);
     }
-
 }

@@ -23,7 +23,9 @@ public record EncodedText(Charset charset, ByteBuffer content) {
                 .get()) {
             ByteBuffer content = ByteBuffer.wrap(file);
             return in.hasBOM()
-                    ? new EncodedText(Charset.forName(in.getBOMCharsetName()), content.position(in.getBOM().length()))
+                    ? new EncodedText(
+                            Charset.forName(in.getBOMCharsetName()),
+                            content.position(in.getBOM().length()))
                     : new EncodedText(StandardCharsets.UTF_8, content);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,17 +1,15 @@
 package dev.rota.input;
 
-import org.apache.commons.io.FileUtils;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import org.apache.commons.io.FileUtils;
 
 /**
  * Reads whole files up to a limit. An oversized regular file is refused unread; a pipe or device is read to one byte past the limit.
@@ -52,7 +50,8 @@ public final class InputFiles {
         try {
             return text.decode();
         } catch (CharacterCodingException e) {
-            throw withCause(new FileSystemException(file.toString(), null, "the file is not " + text.charset() + " text"), e);
+            throw withCause(
+                    new FileSystemException(file.toString(), null, "the file is not " + text.charset() + " text"), e);
         }
     }
 
@@ -69,9 +68,9 @@ public final class InputFiles {
                 }
             }
         }
-        throw new FileSystemException(file.toString(), null, "the file is larger than " + FileUtils.byteCountToDisplaySize(maxBytes));
+        throw new FileSystemException(
+                file.toString(), null, "the file is larger than " + FileUtils.byteCountToDisplaySize(maxBytes));
     }
-
 
     private static FileSystemException withCause(FileSystemException failure, IOException cause) {
         failure.initCause(cause);

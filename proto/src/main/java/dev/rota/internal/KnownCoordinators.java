@@ -1,7 +1,6 @@
 package dev.rota.internal;
 
 import dev.rota.file.DurableFiles;
-import dev.rota.enrollment.IdentityFiles;
 import io.grpc.Metadata;
 import java.io.IOException;
 import java.nio.file.Files;

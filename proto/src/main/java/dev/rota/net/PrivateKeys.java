@@ -1,8 +1,5 @@
 package dev.rota.net;
 
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.util.Base64;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -17,8 +14,11 @@ import java.security.interfaces.ECPrivateKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Decodes private keys. The JDK reads only PKCS#8 (RFC 5208), so the older formats are wrapped in it. */
 public final class PrivateKeys {
@@ -39,7 +39,8 @@ public final class PrivateKeys {
     /** The unencrypted RSA or EC key in a PEM text. The message of a failure follows the name of the source. */
     public static PrivateKey fromPem(String text) throws InvalidKeySpecException {
         if (text.contains("BEGIN ENCRYPTED PRIVATE KEY") || text.contains("Proc-Type: 4,ENCRYPTED")) {
-            throw new InvalidKeySpecException("is encrypted; remove the passphrase with: openssl pkey -in FILE -out NEW");
+            throw new InvalidKeySpecException(
+                    "is encrypted; remove the passphrase with: openssl pkey -in FILE -out NEW");
         }
         Matcher block = KEY.matcher(text);
         if (!block.find()) {

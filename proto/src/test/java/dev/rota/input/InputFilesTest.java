@@ -1,23 +1,24 @@
 package dev.rota.input;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.charset.Charset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class InputFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void aByteOrderMarkChoosesTheEncodingAndIsKeptOnlyOnRequest(String charset, @TempDir Path temporary) throws IOException {
+    void aByteOrderMarkChoosesTheEncodingAndIsKeptOnlyOnRequest(String charset, @TempDir Path temporary)
+            throws IOException {
         Path file = Files.write(temporary.resolve("marked"), "\uFEFFcaf\u00e9\r\n".getBytes(Charset.forName(charset)));
 
         assertThat(InputFiles.text(file, 100)).isEqualTo("caf\u00e9\r\n");

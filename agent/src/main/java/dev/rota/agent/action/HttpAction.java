@@ -1,6 +1,5 @@
 package dev.rota.agent.action;
 
-import dev.rota.internal.ShellWords;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -10,6 +9,7 @@ import dev.rota.agent.action.api.HttpClient;
 import dev.rota.agent.action.api.PreviewText;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
+import dev.rota.internal.ShellWords;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;

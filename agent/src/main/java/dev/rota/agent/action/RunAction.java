@@ -1,6 +1,5 @@
 package dev.rota.agent.action;
 
-import dev.rota.internal.ShellWords;
 import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
@@ -16,6 +15,7 @@ import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.exec.JobCommand;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
+import dev.rota.internal.ShellWords;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

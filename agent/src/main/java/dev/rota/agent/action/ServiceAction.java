@@ -1,19 +1,18 @@
 package dev.rota.agent.action;
 
-import dev.rota.internal.ShellWords;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.JobCommandRunner;
 import dev.rota.agent.action.api.OutputExpectations;
-import dev.rota.agent.action.api.PreviewText;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.Daemons;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
+import dev.rota.internal.ShellWords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package dev.rota.agent.app;
 
 import dev.rota.agent.config.NodeFile;
 import dev.rota.agent.config.Settings;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.job.SelfTest;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.yaml.ConfigException;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package dev.rota.agent.app;
 
-import dev.rota.file.DurableFiles;
 import static dev.rota.enrollment.YamlText.quoted;
 
 import dev.rota.agent.config.HostChecks;
@@ -10,6 +9,7 @@ import dev.rota.contract.yaml.ConfigException;
 import dev.rota.enrollment.EnrollmentException;
 import dev.rota.enrollment.IdentityFiles;
 import dev.rota.enrollment.YamlText;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.rota.agent.app;
 
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,6 +1,5 @@
 package dev.rota.agent.copy;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Deadline;
@@ -11,9 +10,10 @@ import dev.rota.agent.action.archive.ArchiveTrees;
 import dev.rota.agent.action.archive.BackupVerifier;
 import dev.rota.agent.config.CopySettings;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.contract.Text;
 import dev.rota.enrollment.LocalHost;
+import dev.rota.file.DurableFiles;
 import dev.rota.internal.restic.Restic;
 import dev.rota.internal.restic.ResticSecrets;
 import dev.rota.internal.restic.Snapshot;
@@ -79,11 +79,13 @@ public final class CopyStore {
                 Files.deleteIfExists(directory.resolve(DIGESTS));
                 return;
             }
-            list.setCopyFailure(
-                    Text.prefix(DurableFiles.readText(directory.resolve(FAILURE)).orElse(""), MAX_PROBLEM));
+            list.setCopyFailure(Text.prefix(
+                    DurableFiles.readText(directory.resolve(FAILURE)).orElse(""), MAX_PROBLEM));
             List<Snapshot> all = restic(repository).snapshots(FOR_LISTS);
             copies(all).stream().map(Copy::described).limit(MAX_LISTED).forEach(list::addCopies);
-            exposedKey(repository, all).map(problem -> Text.prefix(problem, MAX_PROBLEM)).ifPresent(list::setCopyFailure);
+            exposedKey(repository, all)
+                    .map(problem -> Text.prefix(problem, MAX_PROBLEM))
+                    .ifPresent(list::setCopyFailure);
         } catch (IOException e) {
             list.setRepositoryProblem(Text.prefix(String.valueOf(e.getMessage()), MAX_PROBLEM));
         }
@@ -309,5 +311,4 @@ public final class CopyStore {
         FileTrees.delete(directory.resolve(name));
         return Files.createDirectory(directory.resolve(name));
     }
-
 }

@@ -1,7 +1,7 @@
 package dev.rota.agent.file;
 
-import dev.rota.file.DurableFiles;
 import dev.rota.archive.RawPath;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;

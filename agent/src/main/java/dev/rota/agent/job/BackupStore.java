@@ -1,6 +1,5 @@
 package dev.rota.agent.job;
 
-import dev.rota.contract.Text;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
@@ -10,13 +9,14 @@ import dev.rota.agent.action.archive.BackupVerifier;
 import dev.rota.agent.action.archive.Bulk;
 import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.agent.copy.CopyStore;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.contract.BackupResult;
 import dev.rota.contract.Phase;
 import dev.rota.contract.StepCode;
+import dev.rota.contract.Text;
 import dev.rota.contract.Values;
+import dev.rota.file.DurableFiles;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupInventory;
@@ -189,7 +189,10 @@ public final class BackupStore {
         }
         backups.stream().limit(MAX_LISTED).map(BackupStore::asItIsNow).forEach(all::addBackups);
         replaced.list(problems).stream().sorted(NEWEST_FIRST).limit(MAX_LISTED).forEach(all::addReplaced);
-        problems.stream().limit(MAX_PROBLEMS).map(problem -> Text.prefix(problem, MAX_PROBLEM)).forEach(all::addProblems);
+        problems.stream()
+                .limit(MAX_PROBLEMS)
+                .map(problem -> Text.prefix(problem, MAX_PROBLEM))
+                .forEach(all::addProblems);
         return all.build();
     }
 
@@ -339,7 +342,6 @@ public final class BackupStore {
         DurableFiles.write(record, made.toByteArray());
         return made;
     }
-
 
     private static Instant madeAt(Backup b) {
         return Instant.ofEpochSecond(b.getAt().getSeconds(), b.getAt().getNanos());

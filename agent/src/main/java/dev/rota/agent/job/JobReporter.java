@@ -1,10 +1,10 @@
 package dev.rota.agent.job;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.ProgressText;
+import dev.rota.contract.Text;
 import dev.rota.secret.Redactor;
 import dev.rota.secret.StreamRedactor;
 import dev.rota.wire.agent.v1.ByteProgress;
@@ -77,8 +77,7 @@ final class JobReporter {
     private static ByteProgress wire(Progress.Sample sample) {
         String activity = sample.activity();
         ByteProgress.Builder wire = ByteProgress.newBuilder()
-                .setActivity(
-                        Text.shorten(activity, MAX_ACTIVITY))
+                .setActivity(Text.shorten(activity, MAX_ACTIVITY))
                 .setDone(sample.done())
                 .setTotal(sample.total());
         if (!sample.left().isZero()) {

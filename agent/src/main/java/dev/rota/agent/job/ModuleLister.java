@@ -1,6 +1,5 @@
 package dev.rota.agent.job;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.ActionDispatcher;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionTask;
@@ -12,6 +11,7 @@ import dev.rota.agent.action.observe.OriginQuery;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.StepCode;
+import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import dev.rota.wire.agent.v1.ListModules;
 import dev.rota.wire.agent.v1.Module;
@@ -194,5 +194,4 @@ public final class ModuleLister {
                 .addProblems(Text.shorten(message, MAX_PROBLEM))
                 .build();
     }
-
 }

@@ -4,12 +4,11 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.agent.action.observe.ProductObserver;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.ReplacedDataLock;
 import dev.rota.contract.Text;
+import dev.rota.file.DurableFiles;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupList;

@@ -1,8 +1,8 @@
 package dev.rota.agent.job;
 
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.file.DurableFiles;
 import dev.rota.secret.Redactor;
 import java.io.IOException;
 import java.nio.file.Files;

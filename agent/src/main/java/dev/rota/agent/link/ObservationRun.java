@@ -1,6 +1,5 @@
 package dev.rota.agent.link;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.account.TestAccount;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
@@ -20,6 +19,7 @@ import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.job.BackupStore;
 import dev.rota.agent.job.ContextFactory;
+import dev.rota.contract.Text;
 import dev.rota.contract.Version;
 import dev.rota.wire.agent.v1.ConfigurationReport;
 import dev.rota.wire.agent.v1.Observation;

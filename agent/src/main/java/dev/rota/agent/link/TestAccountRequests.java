@@ -1,13 +1,12 @@
 package dev.rota.agent.link;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.account.AccountNames;
 import dev.rota.agent.action.account.StoredAccount;
 import dev.rota.agent.action.account.TestAccount;
 import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.contract.Text;
 import dev.rota.wire.agent.v1.ChangeTestAccount;
 import dev.rota.wire.agent.v1.TestAccountResult;
 import java.io.IOException;
@@ -44,8 +43,7 @@ public final class TestAccountRequests {
                 result.setError("the recipe " + contexts.recipe().name() + " on this node has no test account");
             }
         } catch (ActionFailure | IOException | IllegalArgumentException e) {
-            result.setError(
-                    Text.shorten(KnownSecrets.redactor().text(String.valueOf(e.getMessage())), MAX_ERROR));
+            result.setError(Text.shorten(KnownSecrets.redactor().text(String.valueOf(e.getMessage())), MAX_ERROR));
         }
         return result.build();
     }

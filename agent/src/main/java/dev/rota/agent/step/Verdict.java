@@ -1,7 +1,7 @@
 package dev.rota.agent.step;
 
-import dev.rota.contract.Text;
 import dev.rota.contract.StepCode;
+import dev.rota.contract.Text;
 
 /**
  * A step's outcome with its cause and output.
@@ -20,8 +20,7 @@ public record Verdict(Outcome outcome, StepCode code, String message, String fai
 
     /** Truncates the message and the action at the end, and the output at the start. */
     public Verdict {
-        failedAction =
-                Text.shorten(failedAction, MAX_ACTION);
+        failedAction = Text.shorten(failedAction, MAX_ACTION);
         message = Text.shorten(message, MAX_MESSAGE);
         output = output.length() <= MAX_OUTPUT ? output : output.substring(output.length() - MAX_OUTPUT);
     }

@@ -1,6 +1,5 @@
 package dev.rota.agent.action;
 
-import dev.rota.contract.Digest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +9,7 @@ import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Progress;
-import dev.rota.file.Digests;
+import dev.rota.contract.Digest;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.rota.cli.client;
 
-import dev.rota.internal.ShellWords;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.internal.ShellWords;
 import dev.rota.net.TlsCredentials;
 import dev.rota.net.TlsFileException;
 import java.io.IOException;
@@ -86,5 +86,4 @@ record ClientCredentials(Path ca, Path cert, Path key) {
         }
         return file;
     }
-
 }

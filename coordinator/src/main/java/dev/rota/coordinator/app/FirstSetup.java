@@ -1,6 +1,5 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.file.DurableFiles;
 import static dev.rota.enrollment.YamlText.quoted;
 
 import dev.rota.coordinator.app.common.DataLayout;
@@ -11,6 +10,7 @@ import dev.rota.coordinator.security.Names;
 import dev.rota.coordinator.security.Role;
 import dev.rota.enrollment.IdentityFiles;
 import dev.rota.enrollment.LocalHost;
+import dev.rota.file.DurableFiles;
 import dev.rota.input.UserPaths;
 import java.io.IOException;
 import java.net.Inet4Address;

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.config.MemberDirectory;
@@ -9,6 +8,7 @@ import dev.rota.coordinator.security.Credentials;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.security.RoleGrant;
 import dev.rota.enrollment.IdentityFiles;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,22 +1,19 @@
 package dev.rota.coordinator.artifact;
 
 import dev.rota.contract.Digest;
-import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.port.ArtifactStore.Upload;
 import dev.rota.coordinator.port.DigestMismatchException;
 import dev.rota.coordinator.port.SizeMismatchException;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 
 /** Writes an upload to a temporary file while hashing it. */
 final class FileUpload implements Upload {
@@ -79,6 +76,4 @@ final class FileUpload implements Upload {
             throw new UncheckedIOException(e);
         }
     }
-
-
 }

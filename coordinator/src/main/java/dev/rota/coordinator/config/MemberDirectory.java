@@ -1,10 +1,9 @@
 package dev.rota.coordinator.config;
 
-import dev.rota.file.DurableFiles;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.coordinator.config.CoordinatorConfig.Member;
-import dev.rota.enrollment.IdentityFiles;
 import dev.rota.enrollment.YamlText;
+import dev.rota.file.DurableFiles;
 import dev.rota.input.YamlFiles;
 import java.io.IOException;
 import java.nio.file.Files;

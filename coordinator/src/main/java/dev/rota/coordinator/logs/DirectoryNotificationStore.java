@@ -1,12 +1,10 @@
 package dev.rota.coordinator.logs;
 
-import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.codec.notification.NotificationCodec;
 import dev.rota.coordinator.domain.notification.NotificationBacklog;
 import dev.rota.coordinator.port.notification.NotificationStore;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

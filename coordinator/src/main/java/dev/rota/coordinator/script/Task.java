@@ -1,7 +1,7 @@
 package dev.rota.coordinator.script;
 
-import dev.rota.contract.Text;
 import dev.rota.contract.OperationKind;
+import dev.rota.contract.Text;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.plan.OperationRequest;

@@ -1,9 +1,8 @@
 package dev.rota.coordinator.security;
 
-import dev.rota.net.PemFiles;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.enrollment.RotaCertificates;
-import dev.rota.input.InputFiles;
+import dev.rota.net.PemFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -72,10 +71,7 @@ public final class Authority {
             throw new IOException(directory + ": no certificate authority here; run rota-coordinator init first");
         }
         PrivateFiles.requirePrivate(keyFile);
-        return new Authority(
-                PemFiles.certificates(certificateFile).get(0),
-                PemFiles.key(keyFile),
-                clock);
+        return new Authority(PemFiles.certificates(certificateFile).get(0), PemFiles.key(keyFile), clock);
     }
 
     /**

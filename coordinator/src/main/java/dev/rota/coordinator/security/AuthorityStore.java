@@ -1,10 +1,8 @@
 package dev.rota.coordinator.security;
 
-import java.security.spec.InvalidKeySpecException;
-import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.port.Clock;
-import dev.rota.enrollment.IdentityFiles;
 import dev.rota.enrollment.RotaCertificates;
+import dev.rota.file.DurableFiles;
 import dev.rota.net.PrivateKeys;
 import dev.rota.net.TlsCredentials;
 import java.io.IOException;
@@ -12,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
+import java.security.spec.InvalidKeySpecException;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,10 +1,8 @@
 package dev.rota.coordinator.security;
 
-import dev.rota.input.EncodedText;
 import static java.nio.charset.StandardCharsets.US_ASCII;
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rota.input.EncodedText;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -2,14 +2,10 @@ package dev.rota.coordinator.security;
 
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.EnumSet;
@@ -65,5 +61,4 @@ public final class PrivateFiles {
     private static void write(Path file, String text, String mode) throws IOException {
         DurableFiles.create(file, text.getBytes(StandardCharsets.UTF_8), PosixFilePermissions.fromString(mode));
     }
-
 }

@@ -1,18 +1,18 @@
 package dev.rota.coordinator.security;
 
-import java.security.cert.CertificateException;
-import dev.rota.enrollment.RotaCertificates;
-import dev.rota.net.PemFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.coordinator.port.Clock;
+import dev.rota.enrollment.RotaCertificates;
+import dev.rota.net.PemFiles;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.security;
 
-import dev.rota.enrollment.RotaCertificates;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.enrollment.RotaCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,8 @@ class AuthorityTrustTest {
 
     @Test
     void anAgentIsNoServer() throws IOException, CertificateException {
-        X509Certificate agent = RotaCertificates.parse(authority.issueAgent("n1").certificate());
+        X509Certificate agent =
+                RotaCertificates.parse(authority.issueAgent("n1").certificate());
         assertThatThrownBy(() -> trust.checkServerTrusted(new X509Certificate[] {agent}, "ECDHE_ECDSA"))
                 .isInstanceOf(CertificateException.class);
     }

@@ -1,11 +1,11 @@
 package dev.rota.coordinator.security;
 
-import dev.rota.file.DurableFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.enrollment.IdentityFiles;
 import dev.rota.enrollment.RotaCertificates;
+import dev.rota.file.DurableFiles;
 import dev.rota.net.TlsCredentials;
 import java.io.IOException;
 import java.nio.file.Files;

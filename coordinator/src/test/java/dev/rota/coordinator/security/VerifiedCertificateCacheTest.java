@@ -1,10 +1,10 @@
 package dev.rota.coordinator.security;
 
-import dev.rota.enrollment.RotaCertificates;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.contract.Digest;
+import dev.rota.enrollment.RotaCertificates;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;

@@ -27,7 +27,9 @@ public record UserShell(Path directory) {
         lines.add("export DEMO=" + ShellWords.quote(directory.toString()));
         lines.add("export PATH=" + ShellWords.quote(bin.toString()) + ":\"$PATH\"");
         variables.forEach((name, value) -> lines.add("export " + name + "=" + ShellWords.quote(value)));
-        return ". " + ShellWords.quote(Files.write(directory.resolve("env.sh"), lines).toString());
+        return ". "
+                + ShellWords.quote(
+                        Files.write(directory.resolve("env.sh"), lines).toString());
     }
 
     /** Joins words into a command line. */
@@ -47,5 +49,4 @@ public record UserShell(Path directory) {
         Files.setPosixFilePermissions(wrapper, PosixFilePermissions.fromString("rwxr-xr-x"));
         return bin;
     }
-
 }

@@ -1,21 +1,17 @@
 package dev.rota.demo.ejabberd;
 
-import dev.rota.file.Digests;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Site;
 import dev.rota.demo.Until;
+import dev.rota.file.Digests;
 import dev.rota.load.api.ApiClient;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -273,5 +269,4 @@ public final class Nodes {
                 .filter(p -> p.info().commandLine().orElse("").contains(spool))
                 .findFirst();
     }
-
 }

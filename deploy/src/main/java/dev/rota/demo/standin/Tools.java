@@ -1,9 +1,9 @@
 package dev.rota.demo.standin;
 
-import dev.rota.internal.ShellWords;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Site;
 import dev.rota.demo.Unavailable;
+import dev.rota.internal.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -118,7 +118,7 @@ public final class Tools {
     }
 
     private static Path write(Path bin, String name, String begin, List<String> command) throws IOException {
-        
+
         Path file = Files.createDirectories(bin).resolve(name);
         Files.writeString(file, begin + " " + ShellWords.join(command) + " \"$@\"\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));

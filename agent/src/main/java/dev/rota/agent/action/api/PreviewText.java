@@ -26,6 +26,4 @@ public final class PreviewText {
     public static String numbers(List<Integer> numbers) {
         return String.join(", ", numbers.stream().map(String::valueOf).toList());
     }
-
-
 }

@@ -2,9 +2,7 @@ package dev.rota.agent.action.archive;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.archive.ArchiveJob.Result;
-import dev.rota.file.Digests;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.file.JnaLibrary;
 import dev.rota.archive.ArchiveEntry;
@@ -16,6 +14,8 @@ import dev.rota.archive.EntrySink;
 import dev.rota.archive.RawPath;
 import dev.rota.archive.ZstdLibrary;
 import dev.rota.contract.StepCode;
+import dev.rota.file.Digests;
+import dev.rota.file.DurableFiles;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.rota.agent.action.archive;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

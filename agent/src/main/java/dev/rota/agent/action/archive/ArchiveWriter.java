@@ -1,13 +1,13 @@
 package dev.rota.agent.action.archive;
 
-import dev.rota.contract.Digest;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
-import dev.rota.file.Digests;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.archive.RawPath;
+import dev.rota.contract.Digest;
+import dev.rota.file.Digests;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;

@@ -3,7 +3,6 @@ package dev.rota.agent.action.archive;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.exec.RunAs;
-import dev.rota.file.Digests;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileModes;
@@ -13,6 +12,7 @@ import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.EntryRules;
 import dev.rota.archive.EntrySink;
 import dev.rota.archive.RawPath;
+import dev.rota.file.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,12 +1,11 @@
 package dev.rota.agent.action.archive;
 
-import dev.rota.contract.Digest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.exec.ProcessTable;
-import dev.rota.file.Digests;
 import dev.rota.archive.RawPath;
+import dev.rota.contract.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;

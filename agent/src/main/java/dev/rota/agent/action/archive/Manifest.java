@@ -1,11 +1,10 @@
 package dev.rota.agent.action.archive;
 
-import dev.rota.contract.Digest;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.rota.file.Digests;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.archive.RawPath;
+import dev.rota.contract.Digest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;

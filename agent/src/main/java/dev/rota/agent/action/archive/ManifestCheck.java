@@ -1,11 +1,11 @@
 package dev.rota.agent.action.archive;
 
-import dev.rota.contract.Digest;
-import dev.rota.file.Digests;
 import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.EntrySink;
 import dev.rota.archive.RawPath;
+import dev.rota.contract.Digest;
+import dev.rota.file.Digests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -2,9 +2,9 @@ package dev.rota.agent.action.archive;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.rota.archive.RawPath;
 import dev.rota.file.Digests;
 import dev.rota.file.DurableFiles;
-import dev.rota.archive.RawPath;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -1,12 +1,11 @@
 package dev.rota.agent.action.configuration;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.file.RememberedValue;
 import dev.rota.contract.Activation;
 import dev.rota.contract.Configuration;
+import dev.rota.contract.Text;
 import dev.rota.wire.agent.v1.ConfigurationReport;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -256,7 +255,6 @@ public final class ConfigurationMonitor {
     }
 
     private static String text(Exception e) {
-        return Text.shorten(
-                e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()), MAX_TEXT);
+        return Text.shorten(e instanceof FileSystemException ? e.toString() : String.valueOf(e.getMessage()), MAX_TEXT);
     }
 }

@@ -4,8 +4,8 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileModes;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

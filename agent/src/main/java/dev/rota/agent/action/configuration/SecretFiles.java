@@ -1,13 +1,12 @@
 package dev.rota.agent.action.configuration;
 
-import dev.rota.input.EncodedText;
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
+import dev.rota.input.EncodedText;
 import dev.rota.input.InputFiles;
 import dev.rota.secret.Redactor;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

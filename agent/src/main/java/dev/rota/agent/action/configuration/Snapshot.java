@@ -1,8 +1,8 @@
 package dev.rota.agent.action.configuration;
 
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.contract.Version;
+import dev.rota.file.DurableFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

@@ -1,10 +1,10 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.contract.Condition;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import java.util.ArrayList;
 import java.util.List;

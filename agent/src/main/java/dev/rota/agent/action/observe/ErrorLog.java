@@ -1,11 +1,11 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.RememberedValue;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.Digest;
+import dev.rota.contract.Text;
 import dev.rota.contract.internal.RecipeExtensions.ErrorPattern;
 import dev.rota.wire.agent.v1.LoggedError;
 import dev.rota.wire.agent.v1.SmokeResults;
@@ -194,8 +194,7 @@ public final class ErrorLog {
         String text = IntStream.rangeClosed(1, error.groupCount())
                 .mapToObj(error::group)
                 .filter(Objects::nonNull)
-                .map(part ->
-                        ErrorKinds.withoutValues(KnownSecrets.redactor().text(Text.shorten(part, 4 * MAX_TEXT))))
+                .map(part -> ErrorKinds.withoutValues(KnownSecrets.redactor().text(Text.shorten(part, 4 * MAX_TEXT))))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(": "));
         return Text.shorten(text, MAX_TEXT);

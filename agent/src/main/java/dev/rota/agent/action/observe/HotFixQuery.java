@@ -1,10 +1,10 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.Text;
 import dev.rota.wire.agent.v1.HotFix;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,5 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Activity;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -11,6 +10,7 @@ import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Phase;
+import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.RememberedValue;
 import dev.rota.contract.ClusterLimits;
 import dev.rota.contract.NodeRole;
+import dev.rota.contract.Text;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,7 +135,8 @@ public final class ProductObserver {
     private String role() {
         return context.recipe().availability().roles().isEmpty()
                 ? ""
-                : Text.shorten(context.values().asMap().getOrDefault(NodeRole.PARAMETER, ""), ClusterLimits.MAX_MEMBER_NAME);
+                : Text.shorten(
+                        context.values().asMap().getOrDefault(NodeRole.PARAMETER, ""), ClusterLimits.MAX_MEMBER_NAME);
     }
 
     /** Without health conditions, the product counts as healthy if its version query succeeds. */
@@ -181,7 +182,6 @@ public final class ProductObserver {
             return Optional.empty();
         }
     }
-
 
     /** The observation as labelled values, in display order. */
     public static Map<String, String> describe(Result seen) {

@@ -1,7 +1,7 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.contract.Text;
 import dev.rota.contract.Version;
 import java.io.IOException;
 import java.util.List;

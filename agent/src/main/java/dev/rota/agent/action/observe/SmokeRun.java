@@ -1,9 +1,9 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.contract.Recipe.SmokeTest;
+import dev.rota.contract.Text;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -115,8 +115,7 @@ public record SmokeRun(List<String> tests, SortedMap<String, String> failures) {
         SortedMap<String, String> kept = new TreeMap<>();
         all.entrySet().stream()
                 .limit(MAX_FAILURES - 1L)
-                .forEach(e -> kept.put(
-                        Text.shorten(e.getKey(), MAX_NAME), Text.shorten(e.getValue(), MAX_CAUSE)));
+                .forEach(e -> kept.put(Text.shorten(e.getKey(), MAX_NAME), Text.shorten(e.getValue(), MAX_CAUSE)));
         if (all.size() >= MAX_FAILURES) {
             kept.put(all.size() + " failures", "there are too many to list");
         }

@@ -1,6 +1,5 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -9,6 +8,7 @@ import dev.rota.agent.exec.HostBoot;
 import dev.rota.contract.Condition;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,8 +46,7 @@ public final class StopChecks {
                     Optional.of(new ProductQueries(context).voters(Deadline.in(LIMIT, context.clock()))),
                     Optional.empty());
         } catch (ActionFailure e) {
-            return new Voters(
-                    Optional.empty(), Optional.of(Text.shorten("voters: " + e.message(), MAX_PROBLEM)));
+            return new Voters(Optional.empty(), Optional.of(Text.shorten("voters: " + e.message(), MAX_PROBLEM)));
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.rota.agent.action.observe;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
@@ -8,6 +7,7 @@ import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
+import dev.rota.contract.Text;
 import dev.rota.wire.agent.v1.AddOn;
 import dev.rota.wire.agent.v1.DataPlace;
 import dev.rota.wire.agent.v1.Mount;
@@ -75,9 +75,7 @@ public record Survey(
                 } else if (pair.getKey().equals(DATA) && fields.length > 1) {
                     places.add(place(pair.getValue()));
                 } else if (!pair.getKey().equals(WARNING) && facts.size() < MAX_FACTS) {
-                    facts.put(
-                            Text.shorten(pair.getKey(), MAX_FACT),
-                            Text.shorten(pair.getValue(), MAX_FACT));
+                    facts.put(Text.shorten(pair.getKey(), MAX_FACT), Text.shorten(pair.getValue(), MAX_FACT));
                 } else if (pair.getKey().equals(WARNING)) {
                     warnings.add(Text.shorten(pair.getValue(), MAX_TEXT));
                 }

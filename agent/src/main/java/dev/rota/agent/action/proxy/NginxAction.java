@@ -1,6 +1,5 @@
 package dev.rota.agent.action.proxy;
 
-import dev.rota.internal.ShellWords;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -10,17 +9,17 @@ import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.OutputExpectations;
-import dev.rota.agent.action.api.PreviewText;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.ProxyState;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
+import dev.rota.file.DurableFiles;
 import dev.rota.input.InputFiles;
+import dev.rota.internal.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,5 @@
 package dev.rota.agent.action.release;
 
-import dev.rota.contract.Digest;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
@@ -9,12 +8,13 @@ import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.ProgressMeter;
-import dev.rota.file.Digests;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.contract.Digest;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
+import dev.rota.file.Digests;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,13 +1,13 @@
 package dev.rota.agent.action.release;
 
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Template;
 import dev.rota.contract.Values;
 import dev.rota.contract.Version;
 import dev.rota.contract.Work;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.rota.agent.exec.sandbox;
 
 import dev.rota.agent.exec.BundledScripts;
 import dev.rota.agent.exec.RunAs;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;

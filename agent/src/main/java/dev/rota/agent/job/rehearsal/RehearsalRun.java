@@ -1,6 +1,5 @@
 package dev.rota.agent.job.rehearsal;
 
-import dev.rota.contract.Text;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.TemplateExpander;
@@ -19,6 +18,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipe.Rehearsal.Stage;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.StepCode;
+import dev.rota.contract.Text;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.RehearsalOutcome;
@@ -307,5 +307,4 @@ public final class RehearsalRun {
                 .addAllLeftOut(lines)
                 .build();
     }
-
 }

@@ -4,7 +4,6 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.job.BackupStore;

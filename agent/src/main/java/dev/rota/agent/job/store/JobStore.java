@@ -1,7 +1,7 @@
 package dev.rota.agent.job.store;
 
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

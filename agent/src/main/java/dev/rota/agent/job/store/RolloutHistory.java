@@ -2,9 +2,9 @@ package dev.rota.agent.job.store;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.DataLayout;
-import dev.rota.file.DurableFiles;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RolloutNumbers;
+import dev.rota.file.DurableFiles;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepHistory;

@@ -1,10 +1,10 @@
 package dev.rota.cli.command.base;
 
-import dev.rota.file.DurableFiles;
 import dev.rota.cli.client.Address;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.enrollment.IdentityFiles;
+import dev.rota.file.DurableFiles;
 import dev.rota.input.InputFiles;
 import dev.rota.internal.KnownCoordinators;
 import java.io.IOException;

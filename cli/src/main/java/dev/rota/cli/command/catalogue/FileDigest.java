@@ -1,15 +1,10 @@
 package dev.rota.cli.command.catalogue;
 
-import java.util.concurrent.atomic.AtomicLong;
-import dev.rota.file.Digests;
 import dev.rota.cli.client.TransferListener;
+import dev.rota.file.Digests;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The size and SHA-256 of a file, computed in one pass.
@@ -24,5 +19,4 @@ public record FileDigest(long size, String sha256) {
         String sha256 = Digests.of(file, piece -> listener.sent(size.addAndGet(piece)));
         return new FileDigest(size.get(), sha256);
     }
-
 }

@@ -1,16 +1,13 @@
 package dev.rota.cli.command.catalogue;
 
-import java.nio.charset.CharacterCodingException;
-import dev.rota.input.EncodedText;
 import dev.rota.cli.client.LocalNote;
 import dev.rota.contract.Digest;
+import dev.rota.input.EncodedText;
 import dev.rota.notefile.NoteNames;
 import dev.rota.wire.operator.v1.NoteFile;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,15 +1,14 @@
 package dev.rota.cli.view.calendar;
 
-import dev.rota.internal.ShellWords;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.internal.ShellWords;
 import dev.rota.wire.operator.v1.Freeze;
 import dev.rota.wire.operator.v1.Scope;
 import dev.rota.wire.operator.v1.Window;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Builds the shell command that recreates a window or freeze. */
 final class CalendarCommandLines {
@@ -50,5 +49,4 @@ final class CalendarCommandLines {
             words.add(ShellWords.quote(value));
         }
     }
-
 }

@@ -3,7 +3,6 @@ package dev.rota.cli.view.layout;
 import dev.rota.contract.ProgressText;
 import dev.rota.summary.Durations;
 import java.time.Duration;
-import java.util.Locale;
 
 /** Formats durations and sizes independently of the locale. */
 public final class Units {
@@ -31,5 +30,4 @@ public final class Units {
         long rest = Math.max(0, time.toSeconds()) % 86_400;
         return (days > 0 ? days + "d" : "") + (days > 0 && rest == 0 ? "" : setting(rest * 1000));
     }
-
 }

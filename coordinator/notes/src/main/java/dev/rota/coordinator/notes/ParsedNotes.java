@@ -51,7 +51,8 @@ public record ParsedNotes(List<Document> documents, List<Note.Unreadable> unread
         for (Note note : notes) {
             if (note instanceof SourceText source && note.path().endsWith(NoteNames.SKIPPED)) {
                 String path = note.path().substring(0, note.path().length() - NoteNames.SKIPPED.length());
-                skipped.add(new Skipped(path, 0, Text.prefix("was not imported: " + Whitespace.fold(source.line(1)), MAX_REASON)));
+                skipped.add(new Skipped(
+                        path, 0, Text.prefix("was not imported: " + Whitespace.fold(source.line(1)), MAX_REASON)));
             } else if (note instanceof SourceText source) {
                 documents.add(DocumentReader.read(source));
             } else if (note instanceof Note.Unreadable bad) {
@@ -148,5 +149,4 @@ public record ParsedNotes(List<Document> documents, List<Note.Unreadable> unread
         }
         return String.join("/", names);
     }
-
 }

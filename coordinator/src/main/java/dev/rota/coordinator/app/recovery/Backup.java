@@ -1,7 +1,6 @@
 package dev.rota.coordinator.app.recovery;
 
 import com.google.common.io.ByteStreams;
-import dev.rota.file.Digests;
 import dev.rota.contract.Digest;
 import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.coordinator.codec.JournalState;
@@ -9,10 +8,10 @@ import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.runtime.catalogue.ReferencedArtifacts;
+import dev.rota.file.Digests;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.app.recovery;
 
 import dev.rota.contract.Digest;
-import dev.rota.file.Digests;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.config.MemberDirectory;
+import dev.rota.file.Digests;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,11 +2,9 @@ package dev.rota.coordinator.app.recovery;
 
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -51,5 +49,4 @@ final class Directories {
         Files.move(finished, target);
         DurableFiles.syncParent(target);
     }
-
 }

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.app.recovery;
 
-import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
@@ -12,6 +11,7 @@ import dev.rota.coordinator.journal.storage.JournalCopy;
 import dev.rota.coordinator.journal.storage.JournalDirectory;
 import dev.rota.coordinator.journal.storage.Roster;
 import dev.rota.coordinator.port.JournalException;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,13 +1,12 @@
 package dev.rota.coordinator.app.recovery;
 
-import org.apache.commons.io.input.TeeInputStream;
-import dev.rota.file.Digests;
-import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.Ownership;
 import dev.rota.coordinator.journal.storage.DiskFiles;
 import dev.rota.coordinator.journal.storage.Generation;
 import dev.rota.coordinator.port.JournalException;
+import dev.rota.file.Digests;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.io.input.TeeInputStream;
 
 /**
  * Restores a verified backup without overwriting anything. Each file gets its name when it is complete, and the journal

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.artifact.source;
 
-import dev.rota.input.EncodedText;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.port.release.ReleaseSources.Listing;
 import dev.rota.coordinator.port.release.ReleaseSources.Offer;
+import dev.rota.input.EncodedText;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Comparator;

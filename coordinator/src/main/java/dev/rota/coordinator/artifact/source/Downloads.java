@@ -1,8 +1,5 @@
 package dev.rota.coordinator.artifact.source;
 
-import dev.rota.input.EncodedText;
-import dev.rota.file.Digests;
-import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
@@ -19,6 +16,8 @@ import dev.rota.coordinator.port.release.ReleaseSources.FormatCheck;
 import dev.rota.coordinator.port.release.ReleaseSources.Stored;
 import dev.rota.coordinator.port.release.ReleaseSources.VerificationException;
 import dev.rota.coordinator.security.PinnedKeys;
+import dev.rota.file.Digests;
+import dev.rota.input.EncodedText;
 import dev.rota.internal.release.Checksums;
 import dev.rota.internal.release.Download;
 import dev.rota.internal.release.ReleaseBundle;
@@ -30,7 +29,6 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -127,7 +125,8 @@ final class Downloads {
             if (!sums.isEmpty()) {
                 found = sums.stream().allMatch(artifact.sha256()::equalsIgnoreCase)
                         || (isBundle(artifact)
-                                && anyPart(artifact, part -> sums.stream().allMatch(Digests.of(part)::equalsIgnoreCase)));
+                                && anyPart(
+                                        artifact, part -> sums.stream().allMatch(Digests.of(part)::equalsIgnoreCase)));
             } else if (keys.isPresent() && file.signature().isPresent()) {
                 byte[] signature = required(file.signature().get());
                 found = anyPart(artifact, part -> {
@@ -187,7 +186,8 @@ final class Downloads {
         List<String> expected = new ArrayList<>(file.sha256().isEmpty() ? List.of() : List.of(file.sha256()));
         if (file.checksums().isPresent()) {
             try {
-                expected.add(Checksums.of(file.url().getPath(), EncodedText.of(checksums).decodeLeniently())
+                expected.add(Checksums.of(
+                                file.url().getPath(), EncodedText.of(checksums).decodeLeniently())
                         .orElseThrow(() -> new VerificationException(
                                 "the published checksums have no SHA-256 for " + Download.fileName(file.url()))));
             } catch (IllegalArgumentException e) {
@@ -224,7 +224,6 @@ final class Downloads {
                     + new PinnedKeys(keys.get()).verify(name, signed, required(signature));
         }
     }
-
 
     private byte[] required(URI url) throws IOException {
         return read(url, MAX_METADATA).orElseThrow(() -> new VerificationException(shown(url) + " does not exist"));
@@ -287,7 +286,6 @@ final class Downloads {
     static String shown(URI url) {
         return url.getScheme().equals("file") ? url.getPath() : url.toString();
     }
-
 
     private <T> T inScratch(IOFunction<Path, T> work) throws IOException {
         Path directory = Files.createTempDirectory(Files.createDirectories(scratch), "");

@@ -1,11 +1,11 @@
 package dev.rota.coordinator.artifact.source;
 
-import dev.rota.input.EncodedText;
 import dev.rota.contract.Version;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
+import dev.rota.input.EncodedText;
 import dev.rota.notefile.NoteNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -43,7 +43,8 @@ record SourceLine(int number, String text) {
     private static String undecoded(byte[] file) {
         EncodedText text = EncodedText.of(file);
         boolean utf8 = text.charset().equals(StandardCharsets.UTF_8);
-        return new String(utf8 ? file : text.decodeLeniently().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+        return new String(
+                utf8 ? file : text.decodeLeniently().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
     private static String decode(String bytes) {

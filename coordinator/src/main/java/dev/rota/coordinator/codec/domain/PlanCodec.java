@@ -1,8 +1,8 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.contract.Digest;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
+import dev.rota.contract.Digest;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.Recipe.On;
@@ -22,11 +22,8 @@ import dev.rota.wire.journal.v1.PlanRecord;
 import dev.rota.wire.journal.v1.PlannedStepRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -228,5 +225,4 @@ public final class PlanCodec {
         }
         return bytes;
     }
-
 }

@@ -16,7 +16,6 @@ public record MetricQuery(String promql, Optional<Instant> time) {
     /** The query on one line. */
     public String text() {
         String line = promql.strip().replaceAll("\\s*\\R\\s*", " ");
-        return Text.excerpt(line, MAX_SHOWN)
-                + time.map(t -> " at " + t).orElse("");
+        return Text.excerpt(line, MAX_SHOWN) + time.map(t -> " at " + t).orElse("");
     }
 }

@@ -2,11 +2,8 @@ package dev.rota.coordinator.journal.storage;
 
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -49,5 +46,4 @@ public final class DiskFiles implements JournalFiles {
             DurableFiles.sync(directory);
         }
     }
-
 }

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.journal.storage;
 
-import dev.rota.file.DurableFiles;
 import dev.rota.coordinator.port.JournalException;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

@@ -97,7 +97,6 @@ final class BreakingChanges {
         return letters.toString().lines().filter(word -> !word.isEmpty()).toList();
     }
 
-
     private static boolean introduces(Block first, Block next) {
         return first.kind() == BlockKind.HEADING
                 ? next.headings().contains(first.title())

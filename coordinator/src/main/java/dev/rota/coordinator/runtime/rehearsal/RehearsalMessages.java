@@ -174,5 +174,4 @@ final class RehearsalMessages {
     private static Duration duration(long unsignedMillis) {
         return Duration.ofMillis(Long.compareUnsigned(unsignedMillis, MAX_MILLIS) > 0 ? MAX_MILLIS : unsignedMillis);
     }
-
 }

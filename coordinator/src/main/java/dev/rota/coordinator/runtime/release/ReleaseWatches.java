@@ -1,9 +1,8 @@
 package dev.rota.coordinator.runtime.release;
 
-import dev.rota.contract.Text;
-import com.google.common.base.Ascii;
 import com.google.common.collect.Lists;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Text;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -223,7 +222,13 @@ public final class ReleaseWatches {
         }
         return store(
                 cluster,
-                new ReleaseWatch(cluster.recipe(), now(), before.source(), Text.shorten(why, MAX_TEXT), before.offers(), before.policy()));
+                new ReleaseWatch(
+                        cluster.recipe(),
+                        now(),
+                        before.source(),
+                        Text.shorten(why, MAX_TEXT),
+                        before.offers(),
+                        before.policy()));
     }
 
     /** Records the state of the cluster's policy if it has changed, and notifies if it needs an operator. */
@@ -270,11 +275,13 @@ public final class ReleaseWatches {
 
     private void announce(Inventory.Cluster cluster, String code, String text) throws Refusal {
         proposer.propose(new Entry.Announced(
-                Entry.Announced.RELEASE + code + "/" + cluster.name() + "/" + now(), cluster.name(), Text.shorten(text, MAX_TEXT), now()));
+                Entry.Announced.RELEASE + code + "/" + cluster.name() + "/" + now(),
+                cluster.name(),
+                Text.shorten(text, MAX_TEXT),
+                now()));
     }
 
     private Instant now() {
         return clock.now().truncatedTo(ChronoUnit.MICROS);
     }
-
 }

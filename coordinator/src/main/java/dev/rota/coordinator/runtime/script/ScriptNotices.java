@@ -1,8 +1,7 @@
 package dev.rota.coordinator.runtime.script;
 
-import dev.rota.contract.Text;
-import com.google.common.base.Ascii;
 import dev.rota.contract.Digest;
+import dev.rota.contract.Text;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.notification.NotificationKind;
 import dev.rota.coordinator.ledger.Entry;
@@ -30,9 +29,6 @@ final class ScriptNotices {
             NotificationKind kind, DiagnosticCode code, Script script, String unique, String sentence, Instant now) {
         String id = Entry.Announced.SCRIPT + String.join("/", kind.label(), code.name(), script.name(), unique);
         return new Entry.Announced(
-                id,
-                script.clusters().size() == 1 ? script.clusters().first() : "",
-                Text.shorten(sentence, 2000),
-                now);
+                id, script.clusters().size() == 1 ? script.clusters().first() : "", Text.shorten(sentence, 2000), now);
     }
 }

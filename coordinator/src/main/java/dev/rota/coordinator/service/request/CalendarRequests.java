@@ -1,11 +1,11 @@
 package dev.rota.coordinator.service.request;
 
-import dev.rota.contract.Text;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.Text;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.calendar.Scope;
@@ -125,7 +125,6 @@ public final class CalendarRequests {
         }
     }
 
-
     public Freeze freeze(dev.rota.wire.operator.v1.Freeze f) throws Refusal {
         Instant from = f.hasFrom() ? instant("from", f.getFrom()) : now;
         if (!f.hasTo()) {
@@ -187,7 +186,8 @@ public final class CalendarRequests {
         Set<Mode> modes = new HashSet<>();
         for (String mode : s.getModesList()) {
             modes.add(Mode.of(mode)
-                    .orElseThrow(() -> usage("the mode must be soft or full-stop, not '" + Text.excerpt(mode, 100) + "'")));
+                    .orElseThrow(
+                            () -> usage("the mode must be soft or full-stop, not '" + Text.excerpt(mode, 100) + "'")));
         }
         return new Scope(new TreeSet<>(s.getClustersList()), new TreeSet<>(s.getOperationsList()), modes);
     }

@@ -93,7 +93,8 @@ public final class ReleaseViews {
 
     private static NoteHop hop(FoundHop h) {
         return NoteHop.newBuilder()
-                .setFrom(h.from().map(from -> Text.prefix(from.text(), MAX_TEXT)).orElse(""))
+                .setFrom(
+                        h.from().map(from -> Text.prefix(from.text(), MAX_TEXT)).orElse(""))
                 .setTo(Text.prefix(h.to().text(), MAX_TEXT))
                 .setFile(h.file())
                 .setFirstLine(h.firstLine())
@@ -108,5 +109,4 @@ public final class ReleaseViews {
                 .setSizeBytes(n.sizeBytes())
                 .build();
     }
-
 }

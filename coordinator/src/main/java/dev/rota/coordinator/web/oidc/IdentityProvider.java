@@ -1,10 +1,9 @@
 package dev.rota.coordinator.web.oidc;
 
-import dev.rota.contract.Text;
-import com.google.common.base.Ascii;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.oauth2.sdk.ParseException;
+import dev.rota.contract.Text;
 import dev.rota.coordinator.config.ProviderSettings;
 import dev.rota.coordinator.domain.access.Account;
 import dev.rota.coordinator.domain.access.ProviderNames;

@@ -1,8 +1,8 @@
 package dev.rota.agent.action.compose.host;
 
 import dev.rota.agent.action.compose.model.Container;
-import dev.rota.file.DurableFiles;
 import dev.rota.contract.Digest;
+import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

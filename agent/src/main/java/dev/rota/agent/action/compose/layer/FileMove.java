@@ -1,15 +1,14 @@
 package dev.rota.agent.action.compose.layer;
 
-import dev.rota.internal.ShellWords;
 import static dev.rota.agent.action.compose.host.ComposeFailure.failed;
 import static dev.rota.agent.action.compose.host.ServiceRecords.unchecked;
 import static java.util.stream.Collectors.joining;
 
-import dev.rota.agent.action.api.PreviewText;
 import dev.rota.agent.action.compose.host.Docker;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.rule.ImageSafety;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.internal.ShellWords;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;

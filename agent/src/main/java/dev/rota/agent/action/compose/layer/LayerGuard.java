@@ -1,6 +1,5 @@
 package dev.rota.agent.action.compose.layer;
 
-import dev.rota.contract.Text;
 import static dev.rota.agent.action.compose.host.ComposeFailure.failed;
 import static dev.rota.agent.action.compose.host.ComposeFailure.refused;
 import static dev.rota.agent.action.compose.host.ServiceRecords.SECURED;
@@ -10,8 +9,9 @@ import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.rule.ContainerLayer.Verdict;
-import dev.rota.file.DurableFiles;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.contract.Text;
+import dev.rota.file.DurableFiles;
 import dev.rota.internal.NoticeFacts;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,11 +1,7 @@
 package dev.rota.coordinator.notes.text;
 
 import dev.rota.input.EncodedText;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
 
 /** Strictly decodes a note as UTF-8, or as UTF-16 with a byte order mark. */
 public final class NoteBytes {
@@ -24,8 +20,8 @@ public final class NoteBytes {
         } catch (CharacterCodingException e) {
             return new Note.Unreadable(
                     path,
-                    "is not " + text.charset() + " text (" + e.getMessage() + " at byte " + text.content().position()
-                            + "): save it as UTF-8");
+                    "is not " + text.charset() + " text (" + e.getMessage() + " at byte "
+                            + text.content().position() + "): save it as UTF-8");
         }
     }
 
@@ -39,5 +35,4 @@ public final class NoteBytes {
         }
         return SourceText.of(path, text);
     }
-
 }
