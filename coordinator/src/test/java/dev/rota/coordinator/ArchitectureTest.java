@@ -24,7 +24,6 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.rota.contract.internal.ComposeProducts;
-import dev.rota.contract.internal.RecipeExtensions;
 import dev.rota.coordinator.ledger.WithCoordinatorState;
 import dev.rota.coordinator.rollout.state.WithRolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -104,7 +103,6 @@ class ArchitectureTest {
                             "com.google.common.collect",
                             "org.jspecify.annotations"))
                     .or(belongToAnyOf(
-                            RecipeExtensions.class,
                             ReplacedFacts.class,
                             CopyFacts.class,
                             ImageNames.class,

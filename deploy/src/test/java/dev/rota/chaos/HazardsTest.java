@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.demo.Harness;
@@ -107,8 +108,8 @@ class HazardsTest {
         Recipe builtIn = Recipes.load(null).find("ejabberd").orElseThrow();
         assertThat(used.phases().keySet()).isEqualTo(builtIn.phases().keySet());
         for (Phase phase : used.phases().keySet()) {
-            Recipe.PhaseSpec own = Objects.requireNonNull(used.phases().get(phase));
-            Recipe.PhaseSpec original = Objects.requireNonNull(builtIn.phases().get(phase));
+            PhaseSpec own = Objects.requireNonNull(used.phases().get(phase));
+            PhaseSpec original = Objects.requireNonNull(builtIn.phases().get(phase));
             assertThat(own.within()).isLessThanOrEqualTo(Duration.ofSeconds(35));
             assertThat(own.actions()).hasSize(original.actions().size() + 2);
             for (int i = 0; i < original.actions().size(); i++) {

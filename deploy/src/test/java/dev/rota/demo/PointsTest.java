@@ -25,7 +25,7 @@ class PointsTest {
         Recipe with = RecipeLoader.load(Files.readString(file), file.toString());
         Recipe without = Recipes.load(null).find(product).orElseThrow();
 
-        assertThat(with.scripts()).isEqualTo(without.scripts());
+        assertThat(with.execution().scripts()).isEqualTo(without.execution().scripts());
         assertThat(with.phases().keySet()).isEqualTo(without.phases().keySet());
         for (Phase phase : with.phases().keySet()) {
             assertThat(with.phase(phase, false).orElseThrow().actions())

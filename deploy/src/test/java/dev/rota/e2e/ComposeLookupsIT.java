@@ -36,8 +36,12 @@ class ComposeLookupsIT {
     void linksAreFollowedAndAMissingAddressIsTheHosts(@TempDir Path directory)
             throws IOException, InterruptedException {
         try (ComposeSite site = ComposeSite.unconfigured(directory, "")) {
-            String script =
-                    Recipes.load(null).find("ejabberd").orElseThrow().scripts().get("rota-compose");
+            String script = Recipes.load(null)
+                    .find("ejabberd")
+                    .orElseThrow()
+                    .execution()
+                    .scripts()
+                    .get("rota-compose");
             site.share(Files.writeString(directory.resolve("lookup"), Objects.requireNonNull(script)));
             site.sh(PROJECT);
 

@@ -36,8 +36,12 @@ class ComposeUntrustedImagesIT {
     @BeforeAll
     void start(@TempDir Path directory) throws IOException, InterruptedException {
         site = new ComposeSite(directory, "trixie-docker", "untrusted", FIRST);
-        String script =
-                Recipes.load(null).find(Recipes.COMPOSE).orElseThrow().scripts().get("rota-compose");
+        String script = Recipes.load(null)
+                .find(Recipes.COMPOSE)
+                .orElseThrow()
+                .execution()
+                .scripts()
+                .get("rota-compose");
         site.share(Files.writeString(directory.resolve("rota-compose"), Objects.requireNonNull(script)));
         site.sh("mkdir /srv/unrelated; echo OWNER=host > /srv/unrelated/file; variant plain:1.0");
     }

@@ -136,7 +136,7 @@ class RabbitHealthIT {
     }
 
     private String script(String name) throws IOException {
-        return write(name, Objects.requireNonNull(recipe.scripts().get(name)));
+        return write(name, Objects.requireNonNull(recipe.execution().scripts().get(name)));
     }
 
     private String write(String name, String text) throws IOException {

@@ -2,7 +2,9 @@ package dev.rota.e2e;
 
 import dev.rota.contract.CensusQuery;
 import dev.rota.contract.Condition;
+import dev.rota.contract.Parameter;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Template;
@@ -82,7 +84,7 @@ final class RecipeCommands {
             throws IOException {
         List<Recipe> revisions = BUILT_IN.revisions(recipe);
         Recipe loaded = revisions.get(released ? revisions.size() - 1 : 0);
-        Optional<Recipe.PhaseSpec> ofReload =
+        Optional<PhaseSpec> ofReload =
                 loaded.modules().map(modules -> (back ? modules.rollback() : modules.phases()).get(phase));
         Work.Run work = Stream.concat(loaded.phase(phase, back).stream(), ofReload.stream())
                 .flatMap(spec -> spec.actions().stream())
@@ -97,7 +99,7 @@ final class RecipeCommands {
     Processes.Outcome census(String recipe, String title, Map<String, String> given)
             throws IOException, InterruptedException {
         Recipe loaded = BUILT_IN.find(recipe).orElseThrow();
-        CensusQuery query = loaded.watching().census().stream()
+        CensusQuery query = loaded.monitoring().census().stream()
                 .filter(q -> q.title().equals(title))
                 .findFirst()
                 .orElseThrow();
@@ -108,7 +110,7 @@ final class RecipeCommands {
     Processes.Outcome smoke(String recipe, String title, Map<String, String> given)
             throws IOException, InterruptedException {
         Recipe loaded = BUILT_IN.find(recipe).orElseThrow();
-        Condition condition = loaded.watching().smoke().stream()
+        Condition condition = loaded.monitoring().smoke().stream()
                 .filter(test -> test.name().equals(title))
                 .findFirst()
                 .orElseThrow()
@@ -122,10 +124,10 @@ final class RecipeCommands {
         values.putIfAbsent(
                 Values.STATE_DIR,
                 Files.createDirectories(directory.resolve("state")).toString());
-        for (Recipe.Parameter parameter : loaded.parameters().values()) {
+        for (Parameter parameter : loaded.parameters().values()) {
             parameter.defaultValue().ifPresent(text -> values.putIfAbsent(parameter.name(), text));
         }
-        for (Map.Entry<String, String> script : loaded.scripts().entrySet()) {
+        for (Map.Entry<String, String> script : loaded.execution().scripts().entrySet()) {
             values.put(
                     Values.script(script.getKey()),
                     write("scripts/" + script.getKey(), script.getValue()).toString());
@@ -135,7 +137,9 @@ final class RecipeCommands {
             values.replaceAll((name, text) -> Template.expand(text, values));
         }
         List<String> command = new ArrayList<>(List.of("env")); // finds programs on the PATH given here
-        loaded.environment().forEach((name, text) -> command.add(name + "=" + Template.expand(text, values)));
+        loaded.execution()
+                .environment()
+                .forEach((name, text) -> command.add(name + "=" + Template.expand(text, values)));
         work.environment().forEach((name, text) -> command.add(name + "=" + Template.expand(text, values)));
         work.command().forEach(word -> command.add(Template.expand(word, values)));
         return command;

@@ -155,7 +155,7 @@ final class Planning {
                 "",
                 true,
                 "",
-                recipe.members().map(m -> members),
+                recipe.clustering().members().map(m -> members),
                 Optional.empty(),
                 1L << 34,
                 List.of(),

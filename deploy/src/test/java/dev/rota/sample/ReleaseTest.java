@@ -20,7 +20,7 @@ class ReleaseTest {
     @Test
     void theRecipeListsTheReleasesInTheirOrder() {
         Recipe recipe = Recipes.load(null).find("sample").orElseThrow();
-        assertThat(recipe.path().releases())
+        assertThat(recipe.versioning().path().releases())
                 .extracting(Version::text)
                 .containsExactlyElementsOf(
                         Arrays.stream(Release.values()).map(Release::version).toList());

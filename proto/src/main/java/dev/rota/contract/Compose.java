@@ -3,6 +3,7 @@ package dev.rota.contract;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How a recipe reaches a service under Docker Compose: through one bundled script, which its actions and conditions call. */
 public final class Compose {
@@ -22,7 +23,8 @@ public final class Compose {
 
     /** Whether the recipe has the section {@code compose}. */
     public static boolean supports(Recipe recipe) {
-        return recipe.scripts().containsKey(SCRIPT) && recipe.environment().containsKey("ROTA_COMPOSE_SERVICE");
+        return recipe.execution().scripts().containsKey(SCRIPT)
+                && recipe.execution().environment().containsKey("ROTA_COMPOSE_SERVICE");
     }
 
     /** Whether a node with these parameters is a Compose service. */
@@ -33,17 +35,19 @@ public final class Compose {
     /** A call of the script. */
     public static Work.Run command(List<String> arguments) {
         return new Work.Run(
-                RequestReader.concat(List.of("sh", "${" + Values.script(SCRIPT) + "}"), arguments),
+                Stream.concat(Stream.of("sh", "${" + Values.script(SCRIPT) + "}"), arguments.stream())
+                        .toList(),
                 Map.of(),
                 Optional.empty(),
                 Optional.empty(),
                 List.of(0),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** A call of the script that prints {@code NAME=VALUE} lines. */
-    public static Recipe.Query query(String... arguments) {
-        return new Recipe.Query(command(List.of(arguments)), "^(?<name>\\w+)=(?<value>.*)$", true);
+    public static Query query(String... arguments) {
+        return new Query(command(List.of(arguments)), "^(?<name>\\w+)=(?<value>.*)$", true);
     }
 }

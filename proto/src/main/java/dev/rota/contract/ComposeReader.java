@@ -17,19 +17,10 @@ final class ComposeReader {
     /** Their variables are set only if the recipe has the key, so that messages offer a choice only where it exists. */
     private static final List<String> OPTIONAL_KEYS = List.of("restore_shared", "migrate");
 
-    private static final String SCRIPT = Recipes.resource("lib/replace.sh") + Recipes.resource("lib/compose.sh");
-
     private final TemplateCheck templates;
 
     ComposeReader(TemplateCheck templates) {
         this.templates = templates;
-    }
-
-    /** The recipe's own scripts, and the bundled one. */
-    static Map<String, String> scripts(Map<String, String> own, ScriptReader.Directory directory) {
-        Map<String, String> all = new LinkedHashMap<>(own);
-        all.put(Compose.SCRIPT, directory.composeScript().orElse(SCRIPT));
-        return all;
     }
 
     /** The recipe's own variables, and those that the script reads. */

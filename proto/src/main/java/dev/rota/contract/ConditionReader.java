@@ -37,8 +37,8 @@ final class ConditionReader {
     }
 
     /** The tests of a list that follows earlier ones. A test without a title is named by its position. */
-    List<Recipe.SmokeTest> smokeTests(YamlNode list, List<Recipe.SmokeTest> earlier) {
-        List<Recipe.SmokeTest> all = new ArrayList<>(earlier);
+    List<SmokeTest> smokeTests(YamlNode list, List<SmokeTest> earlier) {
+        List<SmokeTest> all = new ArrayList<>(earlier);
         for (YamlNode item : list.list()) {
             YamlMap map = item.map();
             String name = map.get("title").map(YamlNode::word).orElse("test " + (all.size() + 1));
@@ -47,7 +47,7 @@ final class ConditionReader {
             } else if (all.stream().anyMatch(test -> test.name().equals(name))) {
                 map.problem("there is already a smoke test '" + name + "'; choose another title");
             }
-            all.add(new Recipe.SmokeTest(
+            all.add(new SmokeTest(
                     name,
                     read(map.without("title", "when")),
                     map.get("when").map(templates::matches).orElse(Map.of())));

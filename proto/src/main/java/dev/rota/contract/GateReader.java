@@ -14,10 +14,10 @@ final class GateReader {
     private GateReader() {}
 
     /** Reads a gate, taking missing settings from {@code otherwise}. */
-    static Recipe.GateSettings read(Optional<YamlNode> node, Recipe.GateSettings otherwise) {
+    static GateSettings read(Optional<YamlNode> node, GateSettings otherwise) {
         Optional<YamlMap> map = node.map(YamlNode::map);
         map.ifPresent(m -> m.allowOnly("wait", "stable", "retry", "every"));
-        return new Recipe.GateSettings(
+        return new GateSettings(
                 time(map, "wait", otherwise.initial()),
                 time(map, "stable", otherwise.stable()),
                 time(map, "retry", otherwise.retry()),

@@ -13,22 +13,22 @@ final class HazardReader {
 
     private HazardReader() {}
 
-    static List<Recipe.Hazard> read(YamlNode node) {
+    static List<UpgradeRules.Hazard> read(YamlNode node) {
         return PathReader.items(node, MAX_HAZARDS).stream()
                 .flatMap(item -> hazard(item.map()).stream())
                 .toList();
     }
 
-    private static Optional<Recipe.Hazard> hazard(YamlMap map) {
+    private static Optional<UpgradeRules.Hazard> hazard(YamlMap map) {
         map.allowOnly("release", "when", "why", "keeps_data");
         Optional<Version> release = PathReader.version(map.require("release"));
         SortedMap<String, String> when = map.get("when").map(HazardReader::when).orElseGet(TreeMap::new);
         String why = map.require("why").word();
         boolean keepsData = map.get("keeps_data").map(YamlNode::bool).orElse(false);
-        return release.map(r -> new Recipe.Hazard(r, when, why, keepsData));
+        return release.map(r -> new UpgradeRules.Hazard(r, when, why, keepsData));
     }
 
-    static Recipe.HopEvidence evidence(YamlNode node) {
+    static UpgradeRules.HopEvidence evidence(YamlNode node) {
         YamlMap map = node.map();
         map.allowOnly("tested", "promised", "when", "for");
         if (map.has("tested") == map.get("promised").map(YamlNode::word).isPresent()) {
@@ -45,7 +45,7 @@ final class HazardReader {
         }
         List<String> claims =
                 map.require("for", "for: [soft, rollback]").list(claim -> claim.oneOf("soft", "rollback"));
-        return new Recipe.HopEvidence(
+        return new UpgradeRules.HopEvidence(
                 releases,
                 map.get("when").map(HazardReader::when).orElseGet(TreeMap::new),
                 claims.contains("soft"),

@@ -12,20 +12,20 @@ final class ManualReader {
 
     private ManualReader() {}
 
-    static List<Recipe.Manual> read(YamlNode node) {
+    static List<UpgradeRules.Manual> read(YamlNode node) {
         return PathReader.items(node, MAX_STEPS).stream()
                 .map(item -> step(item.map()))
                 .toList();
     }
 
-    private static Recipe.Manual step(YamlMap map) {
+    private static UpgradeRules.Manual step(YamlMap map) {
         map.allowOnly("release", "to", "change", "when", "due", "what");
         Optional<Version> release = map.get("release").flatMap(PathReader::version);
-        return new Recipe.Manual(
+        return new UpgradeRules.Manual(
                 release,
                 map.get("change").map(ManualReader::change),
                 map.get("when").map(HazardReader::when).orElseGet(TreeMap::new),
-                map.get("due").map(ManualReader::due).orElse(Recipe.Due.START),
+                map.get("due").map(ManualReader::due).orElse(UpgradeRules.Due.START),
                 map.require("what").word(),
                 map.get("to").flatMap(PathReader::range));
     }
@@ -36,9 +36,9 @@ final class ManualReader {
                 : Change.UPGRADE;
     }
 
-    private static Recipe.Due due(YamlNode node) {
-        List<Recipe.Due> all = List.of(Recipe.Due.values());
-        String word = node.oneOf(all.stream().map(Recipe.Due::label).toArray(String[]::new));
-        return all.stream().filter(due -> due.label().equals(word)).findFirst().orElse(Recipe.Due.START);
+    private static UpgradeRules.Due due(YamlNode node) {
+        List<UpgradeRules.Due> all = List.of(UpgradeRules.Due.values());
+        String word = node.oneOf(all.stream().map(UpgradeRules.Due::label).toArray(String[]::new));
+        return all.stream().filter(due -> due.label().equals(word)).findFirst().orElse(UpgradeRules.Due.START);
     }
 }

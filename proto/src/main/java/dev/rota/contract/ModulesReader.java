@@ -16,13 +16,13 @@ final class ModulesReader {
         this.phases = PhaseReader.ofModules(templates, membersKnown);
     }
 
-    Recipe.Modules read(YamlNode node) {
+    ModuleSpec read(YamlNode node) {
         YamlMap map = node.map();
         map.allowOnly("noun", "list", "gate", "phases", "rollback");
-        Recipe.Modules modules = new Recipe.Modules(
+        ModuleSpec modules = new ModuleSpec(
                 map.get("noun").map(ModulesReader::noun).orElse(NOUN),
                 new QueryReader(templates.in(TemplateCheck.Scope.LIST)).each(map.require("list"), "name"),
-                GateReader.read(map.get("gate"), Recipe.Modules.GATE),
+                GateReader.read(map.get("gate"), ModuleSpec.GATE),
                 map.get("phases").map(phases::read).orElse(Map.of()),
                 map.get("rollback").map(phases::readRollback).orElse(Map.of()));
         check(modules, map);
@@ -41,7 +41,7 @@ final class ModulesReader {
      * Requires {@code verify}, because a product's own success report is not trusted, and a rollback for {@code install}, because a node
      * must not keep a bad file. Without phases, modules are only listed.
      */
-    private static void check(Recipe.Modules modules, YamlMap map) {
+    private static void check(ModuleSpec modules, YamlMap map) {
         map.get("phases").filter(YamlNode::isMap).ifPresent(node -> {
             node.map().require(Phase.RELOAD.label());
             node.map().require(Phase.VERIFY.label());

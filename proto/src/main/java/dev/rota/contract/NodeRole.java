@@ -11,15 +11,15 @@ import java.util.Optional;
  */
 public record NodeRole(
         String name,
-        Optional<Recipe.Query> detect,
+        Optional<Query> detect,
         Optional<List<Condition>> health,
-        Optional<Recipe.Query> members,
-        Optional<Recipe.Query> replicas,
-        Optional<Recipe.Query> master,
+        Optional<Query> members,
+        Optional<Query> replicas,
+        Optional<Query> master,
         Optional<Boolean> quorum,
-        Optional<Recipe.Query> voters,
+        Optional<Query> voters,
         Optional<List<Condition>> okToStop,
-        Optional<Recipe.Query> shard,
+        Optional<Query> shard,
         Optional<Integer> maxUnavailable,
         int minServing) {
     /** The parameter that holds a node's role. A recipe with roles has it without declaring it. */

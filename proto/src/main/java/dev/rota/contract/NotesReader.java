@@ -15,9 +15,9 @@ final class NotesReader {
 
     private NotesReader() {}
 
-    static Recipe.Notes read(Optional<YamlNode> node) {
+    static NoteRules read(Optional<YamlNode> node) {
         if (node.isEmpty()) {
-            return new Recipe.Notes(List.of(), List.of(), List.of(), false, false, List.of(), false);
+            return new NoteRules(List.of(), List.of(), List.of(), false, false, List.of(), false, List.of());
         }
         YamlMap map = node.get().map();
         map.allowOnly(
@@ -29,7 +29,7 @@ final class NotesReader {
                 "none",
                 "files",
                 "sql_run_by_product");
-        return new Recipe.Notes(
+        return new NoteRules(
                 phrases(map, "names"),
                 phrases(map, "bans"),
                 phrases(map, "permissions"),
@@ -68,10 +68,5 @@ final class NotesReader {
                     + "' is not a valid glob: names separated by /, in which * matches any characters and ? one");
         }
         return text;
-    }
-
-    static boolean matches(String glob, String path) {
-        return path.matches(
-                "(?s)(.*/)?" + Pattern.quote(glob).replace("*", "\\E[^/]*\\Q").replace("?", "\\E[^/]\\Q"));
     }
 }

@@ -13,7 +13,7 @@ import java.util.Set;
 final class ParameterReader {
     private final YamlMap map;
     private final TemplateCheck templates;
-    private final Map<String, Recipe.Parameter> parameters = new LinkedHashMap<>();
+    private final Map<String, Parameter> parameters = new LinkedHashMap<>();
 
     private ParameterReader(YamlMap map, TemplateCheck templates) {
         this.map = map;
@@ -21,7 +21,7 @@ final class ParameterReader {
     }
 
     /** Reads the declarations; {@code templates} must know all their names. */
-    static Map<String, Recipe.Parameter> read(YamlMap map, TemplateCheck templates) {
+    static Map<String, Parameter> read(YamlMap map, TemplateCheck templates) {
         ParameterReader reader = new ParameterReader(map, templates.in(TemplateCheck.Scope.SETUP));
         map.keys().forEach(name -> reader.parameters.put(name, reader.parameter(name, map.require(name))));
         map.keys().forEach(name -> reader.refuseCircle(name, new LinkedHashSet<>()));
@@ -41,7 +41,7 @@ final class ParameterReader {
         }
     }
 
-    private Recipe.Parameter parameter(String name, YamlNode node) {
+    private Parameter parameter(String name, YamlNode node) {
         if (!name.matches("[a-z][a-z0-9_-]{0,31}")) {
             map.problems()
                     .add(
@@ -51,7 +51,7 @@ final class ParameterReader {
         }
         YamlMap declared = node.map();
         declared.allowOnly("default", "about", "secret");
-        return new Recipe.Parameter(
+        return new Parameter(
                 name,
                 declared.get("default").map(templates::text),
                 declared.get("about").map(YamlNode::string).orElse(""),
@@ -87,7 +87,7 @@ final class ParameterReader {
     private Set<String> uses(String name) {
         try {
             return Optional.ofNullable(parameters.get(name))
-                    .flatMap(Recipe.Parameter::defaultValue)
+                    .flatMap(Parameter::defaultValue)
                     .map(Template::names)
                     .orElse(Set.of());
         } catch (IllegalArgumentException e) {

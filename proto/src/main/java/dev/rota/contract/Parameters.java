@@ -44,7 +44,7 @@ public final class Parameters {
                         "recipe '" + recipe.name() + "' has no parameter '" + name + "'" + Nearest.hint(name, known));
             }
         }
-        for (Recipe.Parameter parameter : recipe.parameters().values()) {
+        for (Parameter parameter : recipe.parameters().values()) {
             String name = parameter.name();
             if (parameter.defaultValue().isEmpty() && !configured.containsKey(name)) {
                 String about = parameter.about().isEmpty() ? "" : " (" + parameter.about() + ")";
@@ -70,7 +70,7 @@ public final class Parameters {
 
     private String defaultOf(String name) {
         Optional<String> template =
-                Optional.ofNullable(recipe.parameters().get(name)).flatMap(Recipe.Parameter::defaultValue);
+                Optional.ofNullable(recipe.parameters().get(name)).flatMap(Parameter::defaultValue);
         if (template.isEmpty()) {
             return "";
         }

@@ -1,6 +1,6 @@
 package dev.rota.contract;
 
-import dev.rota.contract.Recipe.Rehearsal.Stage;
+import dev.rota.contract.RehearsalSpec.Stage;
 import dev.rota.contract.yaml.Nearest;
 import dev.rota.contract.yaml.Units;
 import dev.rota.contract.yaml.YamlMap;
@@ -69,7 +69,7 @@ final class PhaseReader {
     private final boolean system;
     private final boolean modules;
 
-    /** {@code system} marks the recipe {@link Recipes#SYSTEM}, whose stage phase blocks other package updates and so may have an undo. */
+    /** {@code system} marks the recipe {@code system}, whose stage phase blocks other package updates and so may have an undo. */
     PhaseReader(TemplateCheck templates, boolean membersKnown, boolean system) {
         this(templates, membersKnown, system, false);
     }
@@ -86,12 +86,12 @@ final class PhaseReader {
         return new PhaseReader(templates, membersKnown, false, true);
     }
 
-    Map<Phase, Recipe.PhaseSpec> read(YamlNode node) {
+    Map<Phase, PhaseSpec> read(YamlNode node) {
         YamlMap map = node.map();
         if (node.isMap() && map.keys().isEmpty()) {
             node.problem("expected at least one phase");
         }
-        Map<Phase, Recipe.PhaseSpec> phases = new EnumMap<>(Phase.class);
+        Map<Phase, PhaseSpec> phases = new EnumMap<>(Phase.class);
         for (String key : map.keys()) {
             Phase.of(key)
                     .filter((modules ? MODULES : TURN)::contains)
@@ -102,8 +102,8 @@ final class PhaseReader {
     }
 
     /** Reads the phases of the section {@code rollback}. */
-    Map<Phase, Recipe.PhaseSpec> readRollback(YamlNode node) {
-        Map<Phase, Recipe.PhaseSpec> phases = read(node);
+    Map<Phase, PhaseSpec> readRollback(YamlNode node) {
+        Map<Phase, PhaseSpec> phases = read(node);
         Set<Phase> back = modules ? MODULES_BACK : BACK_PHASES;
         phases.values().stream()
                 .filter(spec -> !back.contains(spec.phase()))
@@ -113,7 +113,7 @@ final class PhaseReader {
                                 "phase '" + spec.phase().label() + "' is not allowed in a rollback; allowed: "
                                         + labels(back)));
         phases.values().stream()
-                .filter(Recipe.PhaseSpec::once)
+                .filter(PhaseSpec::once)
                 .forEach(spec -> node.problems()
                         .add(
                                 node.map().at(spec.phase().label()),
@@ -122,31 +122,31 @@ final class PhaseReader {
     }
 
     /** The actions with which a running product activates its configuration. */
-    Recipe.PhaseSpec readReload(YamlNode node) {
+    PhaseSpec readReload(YamlNode node) {
         return phase(Phase.RELOAD, node);
     }
 
     /** The section {@code sql}, as a phase that migrates once. */
-    Recipe.PhaseSpec readSql(YamlNode node) {
+    PhaseSpec readSql(YamlNode node) {
         YamlMap map = node.map();
         map.allowOnly("within", "estimate", "do");
         Duration within =
-                map.get("within").map(n -> n.duration(MIN_WITHIN, MAX_WITHIN)).orElse(Recipe.PhaseSpec.DEFAULT_WITHIN);
-        List<Recipe.Action> actions =
+                map.get("within").map(n -> n.duration(MIN_WITHIN, MAX_WITHIN)).orElse(PhaseSpec.DEFAULT_WITHIN);
+        List<ActionSpec> actions =
                 actions(Phase.MIGRATE, map.require("do"), templates.in(TemplateCheck.Scope.SQL), within);
-        return new Recipe.PhaseSpec(
-                Phase.MIGRATE, Recipe.On.SELF, true, false, within, estimate(map, within), actions, List.of());
+        return new PhaseSpec(
+                Phase.MIGRATE, PhaseSpec.On.SELF, true, false, within, estimate(map, within), actions, List.of());
     }
 
     /** The section {@code rehearsal}, whose stages are read like phases. */
-    Recipe.Rehearsal readRehearsal(YamlNode node) {
+    RehearsalSpec readRehearsal(YamlNode node) {
         YamlMap map = node.map();
         map.allowOnly(Stream.concat(
                         Stream.of("left_out", "needs", "mounts", "hosts"),
                         Stream.of(Stage.values()).map(Stage::label))
                 .toArray(String[]::new));
         TemplateCheck here = templates.in(TemplateCheck.Scope.REHEARSAL);
-        Map<Stage, Recipe.PhaseSpec> stages = new EnumMap<>(Stage.class);
+        Map<Stage, PhaseSpec> stages = new EnumMap<>(Stage.class);
         for (Stage stage : Stage.values()) {
             if (REQUIRED_STAGES.contains(stage) || map.has(stage.label())) {
                 stages.put(stage, stage(stage, map.require(stage.label()), here));
@@ -156,7 +156,7 @@ final class PhaseReader {
                 .filter(stage -> map.has(stage) && !map.has("previous"))
                 .forEach(stage ->
                         map.problems().add(map.at(stage), "the stage '" + stage + "' needs the stage 'previous'"));
-        return new Recipe.Rehearsal(
+        return new RehearsalSpec(
                 map.get("left_out").map(n -> n.list(here::word)).orElse(List.of()),
                 map.get("needs")
                         .map(new ConditionReader(here, membersKnown)::list)
@@ -166,7 +166,7 @@ final class PhaseReader {
                 Collections.unmodifiableMap(stages));
     }
 
-    private Recipe.PhaseSpec stage(Stage stage, YamlNode node, TemplateCheck here) {
+    private PhaseSpec stage(Stage stage, YamlNode node, TemplateCheck here) {
         YamlMap map = node.map();
         Duration within =
                 map.get("within").map(n -> n.duration(MIN_WITHIN, MAX_WITHIN)).orElse(STAGE_WITHIN);
@@ -174,15 +174,15 @@ final class PhaseReader {
         if (!single) {
             map.allowOnly("within", "do");
         }
-        List<Recipe.Action> actions = single
+        List<ActionSpec> actions = single
                 ? List.of(action(stage.phase(), node, here, within))
                 : actions(stage.phase(), map.require("do"), here, within);
         for (int i = 0; i < actions.size(); i++) {
             YamlNode written = single ? node : map.require("do").list().get(i);
             objection(stage, actions.get(i).work()).ifPresent(written::problem);
         }
-        return new Recipe.PhaseSpec(
-                stage.phase(), Recipe.On.SELF, false, false, within, Optional.empty(), actions, List.of());
+        return new PhaseSpec(
+                stage.phase(), PhaseSpec.On.SELF, false, false, within, Optional.empty(), actions, List.of());
     }
 
     /** Why a stage of a rehearsal must not do this work. */
@@ -233,14 +233,14 @@ final class PhaseReader {
                 || (path.matches("\\$\\{(rehearsal|backup|state)\\.dir}(/.*)?") && !(path + "/").contains("/../"));
     }
 
-    private static Recipe.Rehearsal.Mount mount(YamlNode node, TemplateCheck here) {
+    private static RehearsalSpec.Mount mount(YamlNode node, TemplateCheck here) {
         YamlMap map = node.map();
         map.allowOnly("path", "from", "when");
         String from = here.path(map.require("from"));
         if (!isScratch(from)) {
             map.require("from").problem("expected a path below ${rehearsal.dir}, found '" + from + "'");
         }
-        return new Recipe.Rehearsal.Mount(
+        return new RehearsalSpec.Mount(
                 here.path(map.require("path")),
                 from,
                 map.get("when").map(here::matches).orElse(Map.of()));
@@ -264,7 +264,7 @@ final class PhaseReader {
         map.problems().add(map.at(key), "unknown phase '" + key + "'" + hint + " phases: " + labels(known));
     }
 
-    private Recipe.PhaseSpec phase(Phase phase, YamlNode node) {
+    private PhaseSpec phase(Phase phase, YamlNode node) {
         YamlMap map = node.map();
         if (modules) {
             map.allowOnly("within", "estimate", "do");
@@ -276,14 +276,14 @@ final class PhaseReader {
         boolean stopped =
                 !modules && map.get("stopped").map(n -> stopped(phase, n)).orElse(false);
         Duration within =
-                map.get("within").map(n -> n.duration(MIN_WITHIN, MAX_WITHIN)).orElse(Recipe.PhaseSpec.DEFAULT_WITHIN);
+                map.get("within").map(n -> n.duration(MIN_WITHIN, MAX_WITHIN)).orElse(PhaseSpec.DEFAULT_WITHIN);
         TemplateCheck.Scope scope = scope(peer || phase == Phase.JOIN);
-        List<Recipe.Action> actions = actions(phase, map.require("do"), templates.in(scope), within);
-        List<Recipe.Action> undo =
+        List<ActionSpec> actions = actions(phase, map.require("do"), templates.in(scope), within);
+        List<ActionSpec> undo =
                 map.get("undo").map(n -> undo(phase, n, scope, within)).orElse(List.of());
-        return new Recipe.PhaseSpec(
+        return new PhaseSpec(
                 phase,
-                peer ? Recipe.On.PEER : Recipe.On.SELF,
+                peer ? PhaseSpec.On.PEER : PhaseSpec.On.SELF,
                 once,
                 stopped,
                 within,
@@ -299,7 +299,7 @@ final class PhaseReader {
         return peer ? TemplateCheck.Scope.PEER : TemplateCheck.Scope.PHASE;
     }
 
-    private List<Recipe.Action> undo(Phase phase, YamlNode node, TemplateCheck.Scope scope, Duration within) {
+    private List<ActionSpec> undo(Phase phase, YamlNode node, TemplateCheck.Scope scope, Duration within) {
         if (!UNDO_PHASES.contains(phase) && !(system && phase == Phase.STAGE)) {
             node.problem("phase '" + phase.label() + "' cannot have 'undo'; allowed in: " + labels(UNDO_PHASES));
         }
@@ -347,18 +347,18 @@ final class PhaseReader {
         return String.join(", ", phases.stream().map(Phase::label).toList());
     }
 
-    private List<Recipe.Action> actions(Phase phase, YamlNode node, TemplateCheck here, Duration phaseWithin) {
+    private List<ActionSpec> actions(Phase phase, YamlNode node, TemplateCheck here, Duration phaseWithin) {
         if (node.isList() && node.list().isEmpty()) {
             node.problem("expected at least one action");
         }
         return node.list(item -> action(phase, item, here, phaseWithin));
     }
 
-    private Recipe.Action action(Phase phase, YamlNode item, TemplateCheck here, Duration phaseWithin) {
+    private ActionSpec action(Phase phase, YamlNode item, TemplateCheck here, Duration phaseWithin) {
         ConditionReader conditions = new ConditionReader(here, membersKnown);
         Work work = new ActionReader(here).work(item);
         YamlMap map = item.map();
-        Recipe.Action action = new Recipe.Action(
+        ActionSpec action = new ActionSpec(
                 map.get("title").map(here::word).orElseGet(() -> title(work)),
                 work,
                 map.get("unless").map(conditions::list).orElse(List.of()),
@@ -382,7 +382,7 @@ final class PhaseReader {
     }
 
     /** A skipped stop needs proof too: a running product that is assumed to be stopped would be upgraded in place. */
-    private static void provenWhenSkipped(Recipe.Action action, YamlMap map) {
+    private static void provenWhenSkipped(ActionSpec action, YamlMap map) {
         action.until().stream()
                 .filter(c -> !action.unless().isEmpty() && !action.unless().contains(c))
                 .findFirst()

@@ -17,22 +17,22 @@ final class QueryReader {
     }
 
     /** Reads a query with one result. */
-    Recipe.Query capture(YamlNode node, String group) {
+    Query capture(YamlNode node, String group) {
         return read(node, "capture", group);
     }
 
     /** Reads a query with any number of results. */
-    Recipe.Query each(YamlNode node, String... groups) {
+    Query each(YamlNode node, String... groups) {
         return read(node, "each", groups);
     }
 
-    private Recipe.Query read(YamlNode node, String patternKey, String... groups) {
+    private Query read(YamlNode node, String patternKey, String... groups) {
         YamlMap map = node.map();
         Work source = RequestReader.kind(
                         map, "a query", KINDS, RequestReader.concat(RequestReader.RUN_KEYS, List.of(patternKey)))
                 .map(kind -> source(map, kind, patternKey))
                 .orElseGet(Work.Wait::new);
-        return new Recipe.Query(source, templates.pattern(map.require(patternKey), groups), patternKey.equals("each"));
+        return new Query(source, templates.pattern(map.require(patternKey), groups), patternKey.equals("each"));
     }
 
     private Work source(YamlMap map, String kind, String patternKey) {

@@ -3,8 +3,6 @@ package dev.rota.contract;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -19,6 +17,62 @@ final class RecipeReader {
     private static final int FORMAT = 1;
     private static final int MAX_SERIES = 6;
     private static final int DEFAULT_SERIES = 2;
+
+    /** In the order in which the message about an unknown key lists them. */
+    private static final List<String> KEYS = List.of(
+            "format",
+            "recipe",
+            "about",
+            "clustered",
+            "version",
+            "path",
+            "procedure",
+            "evidence",
+            "newest",
+            "notes",
+            "hazards",
+            "manual",
+            "full_stop",
+            "test_drained",
+            "downgrade",
+            "shared_data",
+            "parameters",
+            "environment",
+            "user",
+            "member",
+            "members",
+            "replicas",
+            "master",
+            "quorum",
+            "voters",
+            "ok_to_stop",
+            "while_stopped",
+            "health",
+            "smoke",
+            "census",
+            "configuration",
+            "doctor",
+            "installed",
+            "gate",
+            "between",
+            "phases",
+            "rollback",
+            "modules",
+            "scripts",
+            "discover",
+            "survey",
+            "sql",
+            "secrets",
+            "compose",
+            "rehearsal",
+            "releases",
+            "roles",
+            "shard",
+            "test_account",
+            "error_log",
+            "hot_fixes",
+            "merge",
+            "needless");
 
     /** Examples for the error message about a missing key. */
     private static final Map<String, String> MISSING = Map.of(
@@ -63,142 +117,35 @@ final class RecipeReader {
 
     /** Reads as much of the recipe as possible. The result must not be used if there are problems. */
     Recipe read(String text, String source, ScriptReader.Directory directory) {
-        root.allowOnly(
-                "format",
-                "recipe",
-                "about",
-                "clustered",
-                "version",
-                "path",
-                "procedure",
-                "evidence",
-                "newest",
-                "notes",
-                "hazards",
-                "manual",
-                "full_stop",
-                "test_drained",
-                "downgrade",
-                "shared_data",
-                "parameters",
-                "environment",
-                "user",
-                "member",
-                "members",
-                "replicas",
-                "master",
-                "quorum",
-                "voters",
-                "ok_to_stop",
-                "while_stopped",
-                "health",
-                "smoke",
-                "census",
-                "configuration",
-                "doctor",
-                "installed",
-                "gate",
-                "between",
-                "phases",
-                "rollback",
-                "modules",
-                "scripts",
-                "discover",
-                "survey",
-                "sql",
-                "secrets",
-                "compose",
-                "rehearsal",
-                "releases",
-                "roles",
-                "shard",
-                "test_account",
-                "error_log",
-                "hot_fixes",
-                "merge",
-                "needless");
+        root.allowOnly(KEYS.toArray(String[]::new));
         required("format").integer(FORMAT, FORMAT);
-        boolean clustered = flag("clustered", true);
         YamlMap version = required("version").map();
-        version.allowOnly("scheme", "series", "detect", "data");
-        int seriesParts =
-                version.get("series").map(n -> n.integer(1, MAX_SERIES)).orElse(DEFAULT_SERIES);
-        boolean membersKnown = root.get("members").filter(node -> !isNone(node)).isPresent();
-        QueryReader queries = new QueryReader(templates);
+        // "none" says that the product has a cluster but cannot list its members.
+        boolean membersKnown =
+                root.get("members").filter(node -> !node.is("none")).isPresent();
         Map<String, String> texts =
                 scripts.map(map -> ScriptReader.read(map, directory)).orElse(Map.of());
-        byte[] whole = ScriptReader.inline(text, root, texts).getBytes(StandardCharsets.UTF_8);
-        if (whole.length > RecipeLoader.MAX_BYTES) {
-            scripts.ifPresent(map -> map.problem("the recipe and its scripts together are larger than 1 MB"));
-        }
-        Map<Phase, Recipe.PhaseSpec> phases =
-                new PhaseReader(templates, membersKnown, isSystem()).read(required("phases"));
-        Recipe.Availability availability = AvailabilityReader.read(root, templates, clustered, membersKnown);
-        boolean healthByRole = !root.has("health")
-                && root.has("roles")
-                && availability.roles().stream().allMatch(role -> role.health().isPresent());
-        List<Recipe.SmokeTest> smoke = root.get("smoke")
-                .map(n -> new ConditionReader(templates, membersKnown).smokeTests(n, List.of()))
-                .orElse(List.of());
+        PhaseReader phaseReader = new PhaseReader(templates, membersKnown, isSystem());
+        Map<Phase, PhaseSpec> phases = phaseReader.read(required("phases"));
+        Clustering clustering = ClusterReader.clustering(root, templates, membersKnown);
         Recipe recipe = new Recipe(
                 name(),
-                Digest.sha256(whole),
+                digest(text, texts),
                 source,
                 root.get("about").map(YamlNode::string).orElse(""),
-                clustered,
-                scheme(version),
-                seriesParts,
-                queries.capture(version.require("detect"), "version"),
-                PathReader.read(required("path"), seriesParts),
-                procedure(),
+                versioning(version),
+                UpgradeReader.read(root),
+                root.get("downgrade").map(UpgradeReader::downgrade).orElse(DowngradeRule.NEVER),
                 NotesReader.read(root.get("notes")),
-                root.get("hazards").map(HazardReader::read).orElse(List.of()),
-                root.get("manual").map(ManualReader::read).orElse(List.of()),
-                fullStop(),
-                !AvailabilityReader.downgradeIsQualified(root) && flag("downgrade", false),
-                flag("shared_data", false),
+                clustering,
+                ClusterReader.availability(root, templates, membersKnown),
                 parameters(),
-                environment(),
-                root.get("user")
-                        .map(templates.in(TemplateCheck.Scope.USER)::word)
-                        .orElse(""),
-                root.get("member")
-                        .map(templates.in(TemplateCheck.Scope.SETUP)::word)
-                        .orElse("${" + Values.NODE_NAME + "}"),
-                root.get("members").filter(n -> membersKnown).map(n -> queries.each(n, "member")),
-                root.get("replicas").map(n -> queries.each(n, "name", "value")),
-                root.get("master").map(n -> queries.capture(n, "member")),
-                healthByRole ? List.of() : new ConditionReader(templates, membersKnown).list(required("health")),
-                templates.path(required("installed")),
-                GateReader.read(root.get("gate"), Recipe.GateSettings.DEFAULT),
+                execution(texts, directory),
+                new MonitoringReader(templates, membersKnown).read(root, clustering.roles(), phases),
+                new InstallationReader(templates, membersKnown).read(root),
                 root.has("configuration") ? withCheck(phases) : phases,
-                root.get("rollback")
-                        .map(new PhaseReader(templates, membersKnown, isSystem())::readRollback)
-                        .orElse(Map.of()),
-                new Recipe.Watching(
-                        between(),
-                        smoke,
-                        root.get("doctor").map(n -> doctor(n, phases)).orElse(List.of()),
-                        root.get("census")
-                                .map(n -> CensusQuery.read(n, templates, "product", List.of()))
-                                .orElse(List.of())),
-                root.get("modules").map(new ModulesReader(templates, membersKnown)::read),
-                root.has("compose") ? ComposeReader.scripts(texts, directory) : texts,
-                new Recipe.Installation(
-                        root.get("discover").map(n -> queries.each(n, "name", "value")),
-                        root.get("survey").map(n -> queries.each(n, "name", "value")),
-                        root.get("sql").map(new PhaseReader(templates, membersKnown, false)::readSql),
-                        root.get("secrets").map(n -> n.list(this::secretFile)).orElse(List.of()),
-                        root.get("rehearsal").map(new PhaseReader(templates, membersKnown, false)::readRehearsal),
-                        root.get("releases")
-                                .map(n -> Publication.read(n.map(), templates))
-                                .orElse(Publication.NONE),
-                        version.get("data").map(n -> queries.capture(n, "version")),
-                        root.get("configuration")
-                                .map(n -> Configuration.read(
-                                        n, templates, new PhaseReader(templates, membersKnown, false)))),
-                availability,
-                new ExtensionReader(templates).read(root, smoke));
+                root.get("rollback").map(phaseReader::readRollback).orElse(Map.of()),
+                root.get("modules").map(new ModulesReader(templates, membersKnown)::read));
         RecipeRules.check(recipe, root, templates.used());
         if (root.problems().isEmpty()) {
             declared.ifPresent(map -> ParameterReader.refuseUnused(map, templates.used()));
@@ -207,57 +154,56 @@ final class RecipeReader {
         return recipe;
     }
 
+    private String digest(String text, Map<String, String> scriptTexts) {
+        byte[] whole = ScriptReader.inline(text, root, scriptTexts).getBytes(StandardCharsets.UTF_8);
+        if (whole.length > RecipeLoader.MAX_BYTES) {
+            scripts.ifPresent(map -> map.problem("the recipe and its scripts together are larger than 1 MB"));
+        }
+        return Digest.sha256(whole);
+    }
+
+    private Versioning versioning(YamlMap version) {
+        version.allowOnly("scheme", "series", "detect", "data");
+        version.get("scheme").ifPresent(n -> n.oneOf("dotted"));
+        int seriesParts =
+                version.get("series").map(n -> n.integer(1, MAX_SERIES)).orElse(DEFAULT_SERIES);
+        QueryReader queries = new QueryReader(templates);
+        return new Versioning(
+                seriesParts,
+                queries.capture(version.require("detect"), "version"),
+                version.get("data").map(n -> queries.capture(n, "version")),
+                PathReader.read(required("path"), seriesParts));
+    }
+
+    private Execution execution(Map<String, String> scriptTexts, ScriptReader.Directory directory) {
+        Map<String, String> own =
+                root.get("environment").map(templates::variables).orElse(Map.of());
+        Optional<YamlNode> compose = root.get("compose");
+        return new Execution(
+                compose.map(section -> new ComposeReader(templates).environment(section, own))
+                        .orElse(own),
+                root.get("user")
+                        .map(templates.in(TemplateCheck.Scope.USER)::word)
+                        .orElse(""),
+                compose.isPresent() ? ScriptReader.withCompose(scriptTexts, directory) : scriptTexts);
+    }
+
     /** Every node validates its configuration in the phase {@code check}, before any is changed. */
-    private static Map<Phase, Recipe.PhaseSpec> withCheck(Map<Phase, Recipe.PhaseSpec> phases) {
-        Map<Phase, Recipe.PhaseSpec> all = new EnumMap<>(Map.of(Phase.CHECK, Configuration.empty(Phase.CHECK)));
+    private static Map<Phase, PhaseSpec> withCheck(Map<Phase, PhaseSpec> phases) {
+        Map<Phase, PhaseSpec> all = new EnumMap<>(Map.of(Phase.CHECK, PhaseSpec.empty(Phase.CHECK)));
         all.putAll(phases);
         return Collections.unmodifiableMap(all);
     }
 
-    private Map<String, Recipe.Parameter> parameters() {
-        Map<String, Recipe.Parameter> all = new LinkedHashMap<>(
+    private Map<String, Parameter> parameters() {
+        Map<String, Parameter> all = new LinkedHashMap<>(
                 declared.map(map -> ParameterReader.read(map, templates)).orElse(Map.of()));
         if (root.has("roles")) {
             templates.used().add(NodeRole.PARAMETER);
             all.putIfAbsent(
-                    NodeRole.PARAMETER, new Recipe.Parameter(NodeRole.PARAMETER, Optional.of(""), "The node's role."));
+                    NodeRole.PARAMETER, new Parameter(NodeRole.PARAMETER, Optional.of(""), "The node's role.", false));
         }
         return Collections.unmodifiableMap(all);
-    }
-
-    private Map<String, String> environment() {
-        Map<String, String> own =
-                root.get("environment").map(templates::variables).orElse(Map.of());
-        return root.get("compose")
-                .map(section -> new ComposeReader(templates).environment(section, own))
-                .orElse(own);
-    }
-
-    private static List<Recipe.Action> doctor(YamlNode titles, Map<Phase, Recipe.PhaseSpec> phases) {
-        List<Recipe.Action> checks = Optional.ofNullable(phases.get(Phase.CHECK))
-                .map(Recipe.PhaseSpec::actions)
-                .orElse(List.of());
-        List<Recipe.Action> named = new ArrayList<>();
-        for (YamlNode title : titles.list()) {
-            List<Recipe.Action> found = checks.stream()
-                    .filter(a -> title.is(a.title())
-                            && (a.work() instanceof Work.Run
-                                    || a.work() instanceof Work.Http
-                                    || a.work() instanceof Work.Wait))
-                    .toList();
-            if (!named.addAll(found)) {
-                title.problem("expected the title of a 'run', 'http' or 'wait' action in the phase check");
-            }
-        }
-        return List.copyOf(named);
-    }
-
-    private Recipe.SecretFile secretFile(YamlNode node) {
-        YamlMap map = node.map();
-        map.allowOnly("file", "each");
-        return new Recipe.SecretFile(
-                templates.path(map.require("file")),
-                map.get("each").map(n -> templates.pattern(n, "value")).orElse("^(?<value>.+)$"));
     }
 
     private YamlNode required(String key) {
@@ -276,58 +222,5 @@ final class RecipeReader {
             name.problem("'" + text + "' is not a valid recipe name: lower-case letters, digits and -, at most 32");
         }
         return text;
-    }
-
-    private static VersionScheme scheme(YamlMap version) {
-        version.get("scheme").ifPresent(n -> n.oneOf(VersionScheme.DOTTED.label()));
-        return VersionScheme.DOTTED;
-    }
-
-    /** Whether the product has a cluster but cannot list its members. */
-    private static boolean isNone(YamlNode members) {
-        return members.is("none");
-    }
-
-    private Recipe.Procedure procedure() {
-        Recipe.Procedure modes =
-                root.get("procedure").map(RecipeReader::procedure).orElse(new Recipe.Procedure(true, true));
-        return new Recipe.Procedure(
-                modes.softUpdate(),
-                modes.softUpgrade(),
-                root.get("evidence").map(n -> n.list(HazardReader::evidence)).orElse(List.of()),
-                root.get("newest").flatMap(PathReader::version));
-    }
-
-    private static Recipe.Procedure procedure(YamlNode node) {
-        if (node.isScalar()) {
-            boolean soft = soft(node);
-            return new Recipe.Procedure(soft, soft);
-        }
-        YamlMap map = node.map();
-        map.allowOnly("update", "upgrade");
-        return new Recipe.Procedure(soft(map.require("update")), soft(map.require("upgrade")));
-    }
-
-    private static boolean soft(YamlNode node) {
-        return node.oneOf("soft", "full-stop").equals("soft");
-    }
-
-    private Recipe.FullStop fullStop() {
-        Optional<YamlMap> map = root.get("full_stop").map(YamlNode::map);
-        map.ifPresent(m -> m.allowOnly("strategy"));
-        List<Recipe.FullStop> all = List.of(Recipe.FullStop.values());
-        List<String> labels = all.stream().map(Recipe.FullStop::label).toList();
-        return map.map(m -> all.get(labels.indexOf(m.require("strategy").oneOf(labels.toArray(String[]::new)))))
-                .orElse(Recipe.FullStop.STOP_ALL);
-    }
-
-    private Duration between() {
-        Optional<YamlMap> map = root.get("between").map(YamlNode::map);
-        map.ifPresent(m -> m.allowOnly("stable"));
-        return GateReader.time(map, "stable", Duration.ZERO);
-    }
-
-    private boolean flag(String key, boolean otherwise) {
-        return root.get(key).map(YamlNode::bool).orElse(otherwise);
     }
 }

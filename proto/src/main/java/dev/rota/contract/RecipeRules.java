@@ -34,10 +34,10 @@ final class RecipeRules {
     }
 
     private void membership() {
-        if (recipe.clustered() && !root.has("members") && !root.has("roles")) {
+        if (recipe.clustering().clustered() && !root.has("members") && !root.has("roles")) {
             root.problem("key 'members' is missing; it is required unless the recipe has 'clustered: false'");
         }
-        if (!recipe.clustered()) {
+        if (!recipe.clustering().clustered()) {
             Set.of(Phase.LEAVE, Phase.JOIN).stream()
                     .sorted()
                     .filter(recipe.phases()::containsKey)
@@ -46,14 +46,17 @@ final class RecipeRules {
                             "a product with 'clustered: false' has no phase '" + phase.label()
                                     + "'; remove one of the two"));
             recipe.phases().values().stream()
-                    .filter(spec -> spec.on() == Recipe.On.PEER)
+                    .filter(spec -> spec.on() == PhaseSpec.On.PEER)
                     .forEach(spec ->
                             problem(spec.phase(), "a product with 'clustered: false' has no peers; remove 'on: peer'"));
         }
-        if (recipe.clustered() && root.has("members") && recipe.members().isEmpty()) {
+        if (recipe.clustering().clustered()
+                && root.has("members")
+                && recipe.clustering().members().isEmpty()) {
             unlisted();
         }
-        if (recipe.master().isPresent() && recipe.members().isEmpty()) {
+        if (recipe.clustering().master().isPresent()
+                && recipe.clustering().members().isEmpty()) {
             root.require("master").problem("'master' needs the list of members; add 'members'");
         }
         if (recipe.phases().containsKey(Phase.JOIN)) {
@@ -68,14 +71,14 @@ final class RecipeRules {
                 .filter(phase -> recipe.grouped() && recipe.phases().containsKey(phase))
                 .forEach(phase -> problem(
                         phase, "a recipe with 'roles' or 'shard' cannot have the phase '" + phase.label() + "'"));
-        List<NodeRole> roles = recipe.availability().roles();
+        List<NodeRole> roles = recipe.clustering().roles();
         Stream.concat(
                         Stream.concat(recipe.phases().values().stream(), recipe.rollback().values().stream())
                                 .flatMap(phase -> Stream.concat(phase.actions().stream(), phase.undo().stream()))
-                                .map(Recipe.Action::when),
+                                .map(ActionSpec::when),
                         Stream.concat(
-                                recipe.watching().smoke().stream().map(Recipe.SmokeTest::when),
-                                recipe.watching().census().stream().map(CensusQuery::when)))
+                                recipe.monitoring().smoke().stream().map(SmokeTest::when),
+                                recipe.monitoring().census().stream().map(CensusQuery::when)))
                 .map(when -> when.getOrDefault(NodeRole.PARAMETER, ".*"))
                 .filter(pattern -> !roles.isEmpty()
                         && roles.stream().noneMatch(role -> role.name().matches(pattern)))
@@ -95,7 +98,7 @@ final class RecipeRules {
     }
 
     private void migrations() {
-        boolean chain = recipe.path().migrations().isPresent();
+        boolean chain = recipe.versioning().path().migrations().isPresent();
         if (chain != used.contains(Values.HOP_MIGRATIONS)) {
             String value = "'${" + Values.HOP_MIGRATIONS + "}'";
             root.get("path")
@@ -107,7 +110,7 @@ final class RecipeRules {
                                             : "a phase uses " + value + ", which only "
                                                     + PathRule.Kind.CHAIN_MIGRATIONS.label() + " has"));
         }
-        if (chain && (recipe.downgradeAllowed() || recipe.availability().downgradeWithinSeries())) {
+        if (chain && (recipe.downgrade().allowed() || recipe.downgrade().withinSeries())) {
             root.require("downgrade").problem("a migration chain cannot run backwards; remove 'downgrade'");
         }
     }
@@ -119,7 +122,7 @@ final class RecipeRules {
     }
 
     private void backup() {
-        Recipe.PhaseSpec backup = recipe.phases().get(Phase.BACKUP);
+        PhaseSpec backup = recipe.phases().get(Phase.BACKUP);
         if (backup != null && backup.actions().stream().noneMatch(action -> action.work() instanceof Work.Archive)) {
             problem(
                     Phase.BACKUP,
@@ -129,7 +132,7 @@ final class RecipeRules {
     }
 
     private void shrink() {
-        if (recipe.fullStop() == Recipe.FullStop.SHRINK
+        if (recipe.upgrades().fullStop() == UpgradeRules.FullStop.SHRINK
                 && !(recipe.phases().containsKey(Phase.LEAVE) && recipe.phases().containsKey(Phase.JOIN))) {
             root.get("full_stop")
                     .map(YamlNode::map)
@@ -150,9 +153,9 @@ final class RecipeRules {
             back.ifPresent(
                     map -> root.problems().add(map.at(Phase.RESTORE.label()), "'phases' has no 'backup' to restore"));
         }
-        if (!recipe.clustered()) {
+        if (!recipe.clustering().clustered()) {
             recipe.rollback().values().stream()
-                    .filter(spec -> spec.on() == Recipe.On.PEER)
+                    .filter(spec -> spec.on() == PhaseSpec.On.PEER)
                     .forEach(spec -> back.ifPresent(map -> root.problems()
                             .add(
                                     map.at(spec.phase().label()),

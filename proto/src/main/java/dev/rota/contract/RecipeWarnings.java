@@ -1,6 +1,6 @@
 package dev.rota.contract;
 
-import dev.rota.contract.Recipe.Rehearsal.Stage;
+import dev.rota.contract.RehearsalSpec.Stage;
 import dev.rota.contract.yaml.Problems;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
@@ -41,7 +41,10 @@ final class RecipeWarnings {
         recipe.rehearsal()
                 .ifPresent(
                         section -> rehearsal(section, root.require("rehearsal").map()));
-        if (recipe.installation().dataVersion().filter(recipe.detect()::equals).isPresent()) {
+        if (recipe.versioning()
+                .dataVersion()
+                .filter(recipe.versioning().detect()::equals)
+                .isPresent()) {
             warnings.add(
                     root.require("version").map().at("data"),
                     "'data' repeats 'detect', so data that was not migrated would count as migrated; query the data itself, or remove 'data'");
@@ -68,7 +71,7 @@ final class RecipeWarnings {
                 .anyMatch(a -> a.work() instanceof Work.Haproxy || a.work() instanceof Work.Nginx);
     }
 
-    private void rehearsal(Recipe.Rehearsal rehearsal, YamlMap section) {
+    private void rehearsal(RehearsalSpec rehearsal, YamlMap section) {
         if (!rehearsal.stages().containsKey(Stage.SCHEMA)) {
             warnings.add(root.at("rehearsal"), "the rehearsal cannot find schema changes; add 'schema'");
         }
@@ -97,9 +100,9 @@ final class RecipeWarnings {
         warnings.add(phases.at(phase.label()), text);
     }
 
-    private void phase(Recipe.PhaseSpec spec, YamlMap phases) {
+    private void phase(PhaseSpec spec, YamlMap phases) {
         String risk = PROVEN.get(spec.phase());
-        List<Recipe.Action> judged = spec.phase() == Phase.STOP ? lastOf(spec) : spec.actions();
+        List<ActionSpec> judged = spec.phase() == Phase.STOP ? lastOf(spec) : spec.actions();
         if (risk != null && judged.stream().noneMatch(RecipeWarnings::isProven)) {
             warn(phases, spec.phase(), "'" + spec.phase().label() + "' proves nothing: " + risk);
         }
@@ -117,8 +120,8 @@ final class RecipeWarnings {
     }
 
     /** The last action that does work, and the waits that follow it. Earlier actions prove nothing about its effect. */
-    private static List<Recipe.Action> lastOf(Recipe.PhaseSpec spec) {
-        List<Recipe.Action> actions = spec.actions();
+    private static List<ActionSpec> lastOf(PhaseSpec spec) {
+        List<ActionSpec> actions = spec.actions();
         int last = actions.size() - 1;
         while (last > 0 && actions.get(last).work() instanceof Work.Wait) {
             last--;
@@ -127,7 +130,7 @@ final class RecipeWarnings {
     }
 
     /** The agent itself waits for a daemon with a PID file to exit, and for a proxy to reach the requested state. */
-    private static boolean isProven(Recipe.Action action) {
+    private static boolean isProven(ActionSpec action) {
         return !action.until().isEmpty()
                 || (action.work() instanceof Work.Haproxy proxy && proxy.state() != ProxyState.CHECK)
                 || action.work() instanceof Work.Nginx

@@ -127,7 +127,8 @@ public final class Recipes {
         for (RecipeArchive archive : RecipeArchive.newestFirst()) {
             archive.find(file).ifPresent(text -> {
                 Recipe earlier = RecipeLoader.load(text, BUILT_IN_SOURCE + archive.prefix() + file, archive);
-                byDigest.putIfAbsent(earlier.digest(), earlier.withHazards(current.hazards()));
+                byDigest.putIfAbsent(
+                        earlier.digest(), earlier.withHazards(current.upgrades().hazards()));
             });
         }
         return List.copyOf(byDigest.values());
@@ -153,7 +154,9 @@ public final class Recipes {
                 ? builtInText(recipe.source().substring(BUILT_IN_SOURCE.length()))
                 : RecipeLoader.text(Path.of(recipe.source()));
         return ScriptReader.inline(
-                written, YamlDocument.parse(written, recipe.source()).map(), recipe.scripts());
+                written,
+                YamlDocument.parse(written, recipe.source()).map(),
+                recipe.execution().scripts());
     }
 
     /**

@@ -26,6 +26,13 @@ final class RequestReader {
         this.templates = templates;
     }
 
+    /** A command whose map has no other keys. */
+    Work.Run command(YamlNode node) {
+        YamlMap map = node.map();
+        map.allowOnly(concat(List.of("run"), RUN_KEYS).toArray(String[]::new));
+        return run(map);
+    }
+
     Work.Run run(YamlMap map) {
         Work.Run run = new Work.Run(
                 templates.command(map.require("run")),

@@ -62,7 +62,7 @@ final class RoleReader {
                 map.get("members").map(n -> queries.each(n, "member")),
                 map.get("replicas").map(n -> queries.each(n, "name", "value")),
                 map.get("master").map(n -> queries.capture(n, "member")),
-                map.get("quorum").map(AvailabilityReader::majority),
+                map.get("quorum").map(ClusterReader::majority),
                 map.get("voters").map(n -> queries.each(n, "member")),
                 map.get("ok_to_stop").map(conditions::list),
                 map.get("shard").map(n -> queries.capture(n, "shard")),

@@ -20,6 +20,9 @@ final class ScriptReader {
     private static final Pattern UNPRINTABLE =
             Pattern.compile("[\\p{Cc}\\x{2028}\\x{2029}\\x{FEFF}\\x{FFFE}\\x{FFFF}&&[^\\t\\n]]");
 
+    private static final String COMPOSE_SCRIPT =
+            Recipes.resource("lib/replace.sh") + Recipes.resource("lib/compose.sh");
+
     private ScriptReader() {}
 
     /** The files beside a recipe. */
@@ -51,6 +54,13 @@ final class ScriptReader {
             scripts.forEach((name, text) -> refuseUnprintable(map, name, text));
         }
         return Collections.unmodifiableMap(scripts);
+    }
+
+    /** The recipe's own scripts, and the bundled one. */
+    static Map<String, String> withCompose(Map<String, String> own, Directory directory) {
+        Map<String, String> all = new LinkedHashMap<>(own);
+        all.put(Compose.SCRIPT, directory.composeScript().orElse(COMPOSE_SCRIPT));
+        return all;
     }
 
     private static String file(YamlMap reference, Directory directory) {

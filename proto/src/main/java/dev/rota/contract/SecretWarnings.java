@@ -30,7 +30,7 @@ final class SecretWarnings {
         commands(root);
     }
 
-    private void parameter(Recipe.Parameter parameter, YamlMap declared) {
+    private void parameter(Parameter parameter, YamlMap declared) {
         String name = parameter.name();
         YamlMap own = declared.require(name).map();
         if (SECRET_NAME.matcher(name).matches() && !own.has("secret")) {
@@ -72,7 +72,7 @@ final class SecretWarnings {
 
     /** Also true of a parameter whose default uses a secret. */
     private boolean holdsSecret(String name) {
-        Recipe.Parameter parameter = recipe.parameters().get(name);
+        Parameter parameter = recipe.parameters().get(name);
         return parameter != null
                 && (parameter.secret()
                         || Template.names(parameter.defaultValue().orElse("")).stream()

@@ -68,18 +68,6 @@ public sealed interface Work {
             List<String> reject,
             Optional<String> log)
             implements Work {
-        /** A command without a log file. */
-        public Run(
-                List<String> command,
-                Map<String, String> environment,
-                Optional<String> directory,
-                Optional<String> stdin,
-                List<Integer> exit,
-                List<String> expect,
-                List<String> reject) {
-            this(command, environment, directory, stdin, exit, expect, reject, Optional.empty());
-        }
-
         @Override
         public String kind() {
             return "run";
@@ -373,12 +361,6 @@ public sealed interface Work {
             ProxyState state,
             String authorization)
             implements Work {
-        /** An action without credentials. */
-        public Haproxy(
-                String socket, String backend, Optional<String> server, Optional<String> page, ProxyState state) {
-            this(socket, backend, server, page, state, "");
-        }
-
         /** Whether an address names the statistics page rather than a socket. */
         public static boolean isUrl(String address) {
             return address.startsWith("http://") || address.startsWith("https://");

@@ -133,7 +133,7 @@ class AppcircleScriptsTest {
                         .actions()
                         .get(0)
                         .until())
-                .containsAll(recipe.health());
+                .containsAll(recipe.monitoring().health());
     }
 
     @Test
@@ -266,7 +266,7 @@ class AppcircleScriptsTest {
         Recipe recipe = Recipes.load(null).find("appcircle").orElseThrow();
         assertThat(recipe.phases().values().toString()).doesNotContain(word);
         assertThat(recipe.rollback().values().toString()).doesNotContain(word);
-        assertThat(recipe.scripts().values().toString()).doesNotContainPattern("(?<! -)" + word);
+        assertThat(recipe.execution().scripts().values().toString()).doesNotContainPattern("(?<! -)" + word);
     }
 
     /** New images are pulled when the services are down, from settings of the new release. */
@@ -275,7 +275,7 @@ class AppcircleScriptsTest {
         Recipe recipe = Recipes.load(null).find("appcircle").orElseThrow();
         assertThat(Stream.of(Phase.STOP, Phase.INSTALL, Phase.START)
                         .flatMap(phase -> recipe.phase(phase, false).orElseThrow().actions().stream())
-                        .map(Recipe.Action::work)
+                        .map(ActionSpec::work)
                         .filter(Work.Run.class::isInstance)
                         .map(work -> ((Work.Run) work).command())
                         .map(command ->

@@ -3,6 +3,9 @@ package dev.rota.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,7 +25,8 @@ class AvailabilityReaderTest {
 
     @Test
     void theKeysAreOptional() {
-        assertThat(RecipeLoader.load(BASE, "vault.yaml").availability()).isEqualTo(Recipe.Availability.NONE);
+        assertThat(RecipeLoader.load(BASE, "vault.yaml").availability())
+                .isEqualTo(new Availability(false, Optional.empty(), List.of(), true, Set.of()));
     }
 
     @Test

@@ -20,7 +20,7 @@ class ComposeRecipeTest {
         "Run the Python script first., false"
     })
     void anImageAnswersOnlyTheNotesAboutItsInterpreter(String note, boolean needless) {
-        assertThat(RECIPE.extensions().needless().stream().anyMatch(rule -> note.matches(rule.pattern())))
+        assertThat(RECIPE.upgrades().needless().stream().anyMatch(rule -> note.matches(rule.pattern())))
                 .isEqualTo(needless);
     }
 

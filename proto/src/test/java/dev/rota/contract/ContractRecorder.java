@@ -17,7 +17,7 @@ public final class ContractRecorder {
         for (Recipe recipe : recipes.all()) {
             Files.writeString(directory.resolve(recipe.name() + ".yaml"), Recipes.text(recipe));
             digests.add(recipe.name() + " " + recipe.digest());
-            String compose = recipe.scripts().get(Compose.SCRIPT);
+            String compose = recipe.execution().scripts().get(Compose.SCRIPT);
             if (compose != null) {
                 Files.writeString(directory.resolve(Compose.SCRIPT), compose);
             }

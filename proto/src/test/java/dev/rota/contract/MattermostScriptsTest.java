@@ -382,8 +382,12 @@ class MattermostScriptsTest {
     })
     void aBuildNumberOfTheSameSeriesDecidesTheVersion(String version, String build, String expected)
             throws IOException, InterruptedException {
-        Pattern detect = Pattern.compile(
-                Recipes.load(null).find("mattermost").orElseThrow().detect().pattern());
+        Pattern detect = Pattern.compile(Recipes.load(null)
+                .find("mattermost")
+                .orElseThrow()
+                .versioning()
+                .detect()
+                .pattern());
         for (String answer : List.of(
                 "{'BuildNumber':'B!','IosMinVersion':'1.2.3','Version':'V!'}",
                 "{'Version': 'V!',\n'BuildNumber': 'B!'}")) {

@@ -68,7 +68,7 @@ class ModuleScriptsTest {
         Recipe loaded = Recipes.load(null).find(recipe).orElseThrow();
         return Files.writeString(
                         top.resolve(script + ".sh"),
-                        Objects.requireNonNull(loaded.scripts().get(script)))
+                        Objects.requireNonNull(loaded.execution().scripts().get(script)))
                 .toString();
     }
 

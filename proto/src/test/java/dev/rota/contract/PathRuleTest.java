@@ -53,7 +53,7 @@ class PathRuleTest {
                   banned:
                     - {from: ">=1.1.7", to: <=2.0, why: they collide, instead: 2.0.1}
                     - {to: 1.4, why: never released}
-                """).path();
+                """).versioning().path();
         assertThat(path)
                 .isEqualTo(new PathRule(
                         PathRule.Kind.CONSECUTIVE_FOR_SOFT,
@@ -72,7 +72,7 @@ class PathRuleTest {
 
     @Test
     void aRuleAloneIsEnough() {
-        assertThat(recipe("path: {rule: every-release}").path())
+        assertThat(recipe("path: {rule: every-release}").versioning().path())
                 .isEqualTo(new PathRule(
                         PathRule.Kind.EVERY_RELEASE,
                         PathRule.By.RELEASE,
@@ -92,7 +92,7 @@ class PathRuleTest {
                     pattern: 'up_(?<from>[0-9.]+)_(?<to>[0-9.]+)(_old)?'
                     scripts: [up_9.0_10.0, up_8.0_9.0, up_10.0_11, up_8_9_old]
                     within_series: links
-                """).path().migrations().orElseThrow();
+                """).versioning().path().migrations().orElseThrow();
         assertThat(chain)
                 .isEqualTo(new MigrationChain(
                         List.of(
@@ -117,8 +117,9 @@ class PathRuleTest {
         "'{update: full-stop, upgrade: soft}',false,true"
     })
     void theProcedureMayDependOnTheChange(String procedure, boolean update, boolean upgrade) {
-        Recipe.Procedure read =
-                recipe("path: {rule: direct}\nprocedure: " + procedure).procedure();
+        UpgradeRules.Procedure read = recipe("path: {rule: direct}\nprocedure: " + procedure)
+                .upgrades()
+                .procedure();
         assertThat(read.soft(Change.UPDATE, false)).isEqualTo(update);
         assertThat(read.soft(Change.UPGRADE, false)).isEqualTo(upgrade);
         assertThat(read.soft(Change.DOWNGRADE, false)).isEqualTo(upgrade);
@@ -130,9 +131,10 @@ class PathRuleTest {
     @Test
     void aProductMayHaveAClusterItDoesNotList() {
         Recipe recipe = recipe("path: {rule: direct}");
-        assertThat(recipe.clustered()).isTrue();
-        assertThat(recipe.members()).isEmpty();
-        assertThat(recipe.procedure()).isEqualTo(new Recipe.Procedure(true, true));
+        assertThat(recipe.clustering().clustered()).isTrue();
+        assertThat(recipe.clustering().members()).isEmpty();
+        assertThat(recipe.upgrades().procedure())
+                .isEqualTo(new UpgradeRules.Procedure(true, true, List.of(), Optional.empty()));
     }
 
     @ParameterizedTest

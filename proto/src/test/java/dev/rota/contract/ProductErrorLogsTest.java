@@ -101,7 +101,7 @@ class ProductErrorLogsTest {
         String pattern = Recipes.load(null)
                 .find(recipe)
                 .orElseThrow()
-                .extensions()
+                .monitoring()
                 .errorLog()
                 .orElseThrow()
                 .pattern();

@@ -28,12 +28,12 @@ class RecipeLoaderTest {
         return RecipeLoader.load(shop(), "shop.yaml");
     }
 
-    private static Recipe.PhaseSpec phase(Phase phase) throws IOException {
+    private static PhaseSpec phase(Phase phase) throws IOException {
         return Objects.requireNonNull(recipe().phases().get(phase));
     }
 
     private static List<Work> works(Phase phase) throws IOException {
-        return phase(phase).actions().stream().map(Recipe.Action::work).toList();
+        return phase(phase).actions().stream().map(ActionSpec::work).toList();
     }
 
     @Test
@@ -41,37 +41,40 @@ class RecipeLoaderTest {
         Recipe recipe = recipe();
         assertThat(recipe.name()).isEqualTo("shop");
         assertThat(recipe.source()).isEqualTo("shop.yaml");
-        assertThat(recipe.clustered()).isTrue();
-        assertThat(recipe.scheme()).isEqualTo(VersionScheme.DOTTED);
-        assertThat(recipe.seriesParts()).isEqualTo(3);
-        assertThat(recipe.path().kind()).isEqualTo(PathRule.Kind.CONSECUTIVE_FOR_SOFT);
-        assertThat(recipe.path().releases()).extracting(Version::text).containsExactly("1.0", "1.1", "1.10");
-        assertThat(recipe.fullStop()).isEqualTo(Recipe.FullStop.SHRINK);
-        assertThat(recipe.downgradeAllowed()).isTrue();
-        assertThat(recipe.environment()).containsExactly(Map.entry("HOME", "${root}"), Map.entry("EMPTY", ""));
-        assertThat(recipe.user()).isEqualTo("shop");
-        assertThat(recipe.member()).isEqualTo("shop@${node.name}");
-        assertThat(recipe.installed()).isEqualTo("${root}/current");
-        assertThat(recipe.gate())
-                .isEqualTo(new Recipe.GateSettings(
+        assertThat(recipe.clustering().clustered()).isTrue();
+        assertThat(recipe.versioning().seriesParts()).isEqualTo(3);
+        assertThat(recipe.versioning().path().kind()).isEqualTo(PathRule.Kind.CONSECUTIVE_FOR_SOFT);
+        assertThat(recipe.versioning().path().releases())
+                .extracting(Version::text)
+                .containsExactly("1.0", "1.1", "1.10");
+        assertThat(recipe.upgrades().fullStop()).isEqualTo(UpgradeRules.FullStop.SHRINK);
+        assertThat(recipe.downgrade().allowed()).isTrue();
+        assertThat(recipe.execution().environment())
+                .containsExactly(Map.entry("HOME", "${root}"), Map.entry("EMPTY", ""));
+        assertThat(recipe.execution().user()).isEqualTo("shop");
+        assertThat(recipe.clustering().member()).isEqualTo("shop@${node.name}");
+        assertThat(recipe.installation().installed()).isEqualTo("${root}/current");
+        assertThat(recipe.monitoring().gate())
+                .isEqualTo(new GateSettings(
                         Duration.ofSeconds(1), Duration.ofSeconds(2), Duration.ofMinutes(3), Duration.ofMillis(100)));
-        assertThat(recipe.watching().betweenStable()).isEqualTo(Duration.ofSeconds(7));
+        assertThat(recipe.monitoring().betweenStable()).isEqualTo(Duration.ofSeconds(7));
         assertThat(recipe.parameters().values())
                 .containsExactly(
-                        new Recipe.Parameter("root", Optional.of("/opt/shop-${node.name}"), "Where releases live."),
-                        new Recipe.Parameter("url", Optional.empty(), "Address of the admin interface."),
-                        new Recipe.Parameter("log", Optional.of("${root}/log"), ""));
+                        new Parameter("root", Optional.of("/opt/shop-${node.name}"), "Where releases live.", false),
+                        new Parameter("url", Optional.empty(), "Address of the admin interface.", false),
+                        new Parameter("log", Optional.of("${root}/log"), "", false));
     }
 
     @Test
     void readsTheQueries() throws IOException {
         Recipe recipe = recipe();
-        assertThat(recipe.detect())
-                .isEqualTo(new Recipe.Query(get("${url}/version"), "\"version\":\"(?<version>[0-9.]+)\"", false));
-        assertThat(recipe.members()).contains(new Recipe.Query(get("${url}/members"), "\"(?<member>[^\"]+)\"", true));
-        assertThat(recipe.master()).contains(new Recipe.Query(get("${url}/leader"), "^(?<member>\\S+)$", false));
-        assertThat(recipe.replicas())
-                .contains(new Recipe.Query(
+        assertThat(recipe.versioning().detect())
+                .isEqualTo(new Query(get("${url}/version"), "\"version\":\"(?<version>[0-9.]+)\"", false));
+        assertThat(recipe.clustering().members())
+                .contains(new Query(get("${url}/members"), "\"(?<member>[^\"]+)\"", true));
+        assertThat(recipe.clustering().master()).contains(new Query(get("${url}/leader"), "^(?<member>\\S+)$", false));
+        assertThat(recipe.clustering().replicas())
+                .contains(new Query(
                         new Work.Run(
                                 List.of("${root}/bin/ctl", "tables"),
                                 Map.of("LANG", "C"),
@@ -79,14 +82,15 @@ class RecipeLoaderTest {
                                 Optional.empty(),
                                 List.of(0),
                                 List.of(),
-                                List.of()),
+                                List.of(),
+                                Optional.empty()),
                         "^(?<name>\\S+) (?<value>\\d+)$",
                         true));
     }
 
     @Test
     void readsTheHealth() throws IOException {
-        assertThat(recipe().health())
+        assertThat(recipe().monitoring().health())
                 .containsExactly(
                         new Condition.HttpAnswers(new Work.Http(
                                 "GET",
@@ -102,13 +106,13 @@ class RecipeLoaderTest {
 
     @Test
     void readsAPhaseWithAllItsSettings() throws IOException {
-        Recipe.PhaseSpec leave = phase(Phase.LEAVE);
-        assertThat(leave.on()).isEqualTo(Recipe.On.PEER);
+        PhaseSpec leave = phase(Phase.LEAVE);
+        assertThat(leave.on()).isEqualTo(PhaseSpec.On.PEER);
         assertThat(leave.once()).isFalse();
         assertThat(leave.within()).isEqualTo(Duration.ofMinutes(2));
         Condition gone = new Condition.MemberListed("${node.member}", false);
         assertThat(leave.actions())
-                .containsExactly(new Recipe.Action(
+                .containsExactly(new ActionSpec(
                         "leave the cluster",
                         new Work.Run(
                                 List.of("${root}/bin/ctl", "leave", "${node.member}", "${peer.member}"),
@@ -117,7 +121,8 @@ class RecipeLoaderTest {
                                 Optional.of("yes\n"),
                                 List.of(),
                                 List.of("left ${node.member}$"),
-                                List.of("error")),
+                                List.of("error"),
+                                Optional.empty()),
                         List.of(gone),
                         List.of(
                                 gone,
@@ -128,27 +133,32 @@ class RecipeLoaderTest {
                                         Optional.empty(),
                                         List.of(0, 3),
                                         List.of(),
-                                        List.of()))),
+                                        List.of(),
+                                        Optional.empty()))),
                         List.of(),
                         Duration.ofSeconds(60),
-                        Duration.ofMillis(10)));
+                        Duration.ofMillis(10),
+                        Optional.empty(),
+                        Map.of()));
     }
 
     @Test
     void aPhaseAndItsActionsHaveDefaults() throws IOException {
-        Recipe.PhaseSpec stage = phase(Phase.STAGE);
-        assertThat(stage.on()).isEqualTo(Recipe.On.SELF);
+        PhaseSpec stage = phase(Phase.STAGE);
+        assertThat(stage.on()).isEqualTo(PhaseSpec.On.SELF);
         assertThat(stage.once()).isFalse();
         assertThat(stage.within()).isEqualTo(Duration.ofMinutes(10));
         assertThat(stage.actions().get(0))
-                .isEqualTo(new Recipe.Action(
+                .isEqualTo(new ActionSpec(
                         "fetch artifact",
                         new Work.Fetch(),
                         List.of(),
                         List.of(),
                         List.of(),
                         Duration.ofMinutes(10),
-                        Duration.ofMillis(50)));
+                        Duration.ofMillis(50),
+                        Optional.empty(),
+                        Map.of()));
         assertThat(stage.actions().get(1).title()).isEqualTo("unpack ${artifact.file}");
         assertThat(phase(Phase.MIGRATE).once()).isTrue();
     }
@@ -234,11 +244,11 @@ class RecipeLoaderTest {
 
     @Test
     void readsWhatCanBeReloadedWhileTheProductRuns() throws IOException {
-        Recipe.Modules modules = recipe().modules().orElseThrow();
+        ModuleSpec modules = recipe().modules().orElseThrow();
         assertThat(modules.noun()).isEqualTo("plugin");
         assertThat(modules.list().each()).isTrue();
         assertThat(modules.gate())
-                .isEqualTo(new Recipe.GateSettings(
+                .isEqualTo(new GateSettings(
                         Duration.ZERO, Duration.ofSeconds(3), Duration.ofMinutes(1), Duration.ofMillis(200)));
         assertThat(modules.phases().keySet()).containsExactly(Phase.INSTALL, Phase.RELOAD, Phase.VERIFY);
         assertThat(modules.phase(Phase.RELOAD, false).orElseThrow().within()).isEqualTo(Duration.ofSeconds(30));
@@ -249,7 +259,7 @@ class RecipeLoaderTest {
 
     @Test
     void aScriptKeepsItsText() throws IOException {
-        assertThat(recipe().scripts())
+        assertThat(recipe().execution().scripts())
                 .containsExactly(Map.entry("plugins", "# a ${value} in it is the shell's own\necho \"${1:-all}\"\n"));
     }
 

@@ -20,8 +20,8 @@ final class RecipeRun {
     private final Path directory;
     private final Map<String, String> values = new TreeMap<>();
     private final Map<String, String> variables = new TreeMap<>();
-    private Map<Phase, Recipe.PhaseSpec> phases;
-    private Map<Phase, Recipe.PhaseSpec> rollback;
+    private Map<Phase, PhaseSpec> phases;
+    private Map<Phase, PhaseSpec> rollback;
 
     /** How a command ended, and whether that is what the recipe asks for. */
     record Ended(int code, String output, boolean asWanted) {}
@@ -32,7 +32,7 @@ final class RecipeRun {
         this.directory = directory;
         this.phases = recipe.phases();
         this.rollback = recipe.rollback();
-        for (Map.Entry<String, String> script : recipe.scripts().entrySet()) {
+        for (Map.Entry<String, String> script : recipe.execution().scripts().entrySet()) {
             values.put(
                     Values.script(script.getKey()),
                     text("scripts/" + script.getKey(), script.getValue()).toString());
@@ -80,8 +80,8 @@ final class RecipeRun {
         return run((Work.Run) action(phase, back, title).work());
     }
 
-    private Recipe.Action action(Phase phase, boolean back, String title) {
-        Recipe.PhaseSpec spec = Objects.requireNonNull((back ? rollback : phases).get(phase));
+    private ActionSpec action(Phase phase, boolean back, String title) {
+        PhaseSpec spec = Objects.requireNonNull((back ? rollback : phases).get(phase));
         return spec.actions().stream()
                 .filter(a -> a.title().equals(title))
                 .findFirst()
@@ -119,8 +119,15 @@ final class RecipeRun {
     Ended script(String name, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of("sh", "${script." + name + "}"));
         command.addAll(List.of(arguments));
-        return run(
-                new Work.Run(command, Map.of(), Optional.empty(), Optional.empty(), List.of(0), List.of(), List.of()));
+        return run(new Work.Run(
+                command,
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(0),
+                List.of(),
+                List.of(),
+                Optional.empty()));
     }
 
     /** The survey's inventory, as {@code STATE|NAME}, with paths relative to the directory. */
@@ -141,15 +148,15 @@ final class RecipeRun {
 
     /** Asks for the version; what the recipe finds in the answer is the output. */
     String version() throws IOException, InterruptedException {
-        return answer(recipe.detect());
+        return answer(recipe.versioning().detect());
     }
 
     /** The same for the data's version. */
     String dataVersion() throws IOException, InterruptedException {
-        return answer(recipe.installation().dataVersion().orElseThrow());
+        return answer(recipe.versioning().dataVersion().orElseThrow());
     }
 
-    private String answer(Recipe.Query query) throws IOException, InterruptedException {
+    private String answer(Query query) throws IOException, InterruptedException {
         Ended ended = run((Work.Run) query.source());
         var found = Pattern.compile(query.pattern(), Pattern.MULTILINE).matcher(ended.output());
         return found.find() ? String.valueOf(found.group("version")) : "none in: " + ended.output();
@@ -157,7 +164,7 @@ final class RecipeRun {
 
     private Ended run(Work.Run work) throws IOException, InterruptedException {
         Map<String, String> all = new TreeMap<>(values);
-        for (Recipe.Parameter parameter : recipe.parameters().values()) {
+        for (Parameter parameter : recipe.parameters().values()) {
             parameter.defaultValue().ifPresent(text -> all.putIfAbsent(parameter.name(), text));
         }
         all.replaceAll((name, text) -> Template.expand(text, all));
@@ -165,7 +172,9 @@ final class RecipeRun {
         work.command().forEach(word -> command.add(Template.expand(word, all)));
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).directory(directory.toFile());
-        recipe.environment().forEach((name, text) -> builder.environment().put(name, Template.expand(text, all)));
+        recipe.execution()
+                .environment()
+                .forEach((name, text) -> builder.environment().put(name, Template.expand(text, all)));
         builder.environment().putAll(variables);
         builder.environment().putAll(work.environment());
         builder.environment()

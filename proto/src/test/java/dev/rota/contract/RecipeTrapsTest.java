@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Seafile, Mattermost and Nextcloud say and leave running, against what their recipes look for. */
 class RecipeTrapsTest {
-    private static Recipe.Action action(String recipe, Phase phase, String title) {
+    private static ActionSpec action(String recipe, Phase phase, String title) {
         Recipe loaded = Recipes.load(null).find(recipe).orElseThrow();
         return Objects.requireNonNull(loaded.phases().get(phase)).actions().stream()
                 .filter(a -> a.title().equals(title))
@@ -52,7 +52,7 @@ class RecipeTrapsTest {
 
     @Test
     void seafileHasStoppedWhenItsProcessesAreGoneAndNotWhenItSaysSo() {
-        Recipe.Action server = action("seafile", Phase.STOP, "stop the server");
+        ActionSpec server = action("seafile", Phase.STOP, "stop the server");
         for (String left : List.of(
                 "/opt/seafile/seafile-server-9.0.2/seafile/bin/seaf-server -F /opt/seafile/conf",
                 "seaf-server -F /opt/seafile/conf",
@@ -66,7 +66,7 @@ class RecipeTrapsTest {
         }
         assertThat(gone(server.until(), "sh /opt/seafile/seafile-server-latest/seafile.sh stop"))
                 .isTrue();
-        Recipe.Action web = action("seafile", Phase.STOP, "stop the web part");
+        ActionSpec web = action("seafile", Phase.STOP, "stop the web part");
         assertThat(gone(web.until(), "python3 /opt/seafile/x/thirdpart/bin/gunicorn seahub.wsgi:application"))
                 .isFalse();
         assertThat(gone(web.until(), "python3 -m seafevents.background_tasks --config-file x"))
@@ -90,8 +90,8 @@ class RecipeTrapsTest {
     @Test
     void noCommandOfTheRecipeLooksLikeSeafileToSeafile() {
         Recipe seafile = Recipes.load(null).find("seafile").orElseThrow();
-        List<Work> asked = new ArrayList<>(List.of(seafile.detect().source()));
-        seafile.health().stream()
+        List<Work> asked = new ArrayList<>(List.of(seafile.versioning().detect().source()));
+        seafile.monitoring().health().stream()
                 .filter(Condition.CommandAnswers.class::isInstance)
                 .forEach(c -> asked.add(((Condition.CommandAnswers) c).run()));
         Stream.of(seafile.phases(), seafile.rollback())
@@ -115,7 +115,7 @@ class RecipeTrapsTest {
 
     @Test
     void theBackendOfASeafileClusterGetsItsTasksThoughItsVersionRunsAlready() {
-        Recipe.Action web = action("seafile", Phase.START, "start the web part");
+        ActionSpec web = action("seafile", Phase.START, "start the web part");
         assertThat(web.unless()).isEqualTo(web.until()).hasAtLeastOneElementOfType(Condition.ProcessRuns.class);
     }
 
@@ -152,7 +152,7 @@ class RecipeTrapsTest {
         Recipe loaded = Recipes.load(null).find(recipe).orElseThrow();
         return Objects.requireNonNull(loaded.phases().get(phase)).actions().stream()
                 .filter(action -> !".+".equals(action.when().get("compose")))
-                .map(Recipe.Action::title)
+                .map(ActionSpec::title)
                 .toList();
     }
 
@@ -189,7 +189,7 @@ class RecipeTrapsTest {
                         .phase(Phase.BACKUP, false)
                         .orElseThrow()
                         .actions())
-                .extracting(Recipe.Action::work)
+                .extracting(ActionSpec::work)
                 .filteredOn(Work.Archive.class::isInstance)
                 .flatExtracting(work -> ((Work.Archive) work).paths())
                 .contains(paths.split(" "));
@@ -201,7 +201,7 @@ class RecipeTrapsTest {
     void dumpsOfMySqlKeepEveryLetter(String recipe) {
         Recipe loaded = Recipes.load(null).find(recipe).orElseThrow();
         String all = loaded.phase(Phase.BACKUP, false).orElseThrow()
-                + String.join("\n", loaded.scripts().values());
+                + String.join("\n", loaded.execution().scripts().values());
         assertThat(all.lines().filter(line -> line.contains("--quick")))
                 .isNotEmpty()
                 .allMatch(line -> line.contains("--default-character-set=utf8mb4"));
@@ -236,9 +236,9 @@ class RecipeTrapsTest {
         assertThat(verified.http().url()).endsWith("ping?get_server_status=true");
     }
 
-    private static List<Work.Service.Verb> toTheWebServer(Map<Phase, Recipe.PhaseSpec> phases, Phase phase) {
+    private static List<Work.Service.Verb> toTheWebServer(Map<Phase, PhaseSpec> phases, Phase phase) {
         return Objects.requireNonNull(phases.get(phase)).actions().stream()
-                .map(Recipe.Action::work)
+                .map(ActionSpec::work)
                 .filter(Work.Service.class::isInstance)
                 .map(Work.Service.class::cast)
                 .filter(service -> service.unit().equals("${web}"))
@@ -260,7 +260,12 @@ class RecipeTrapsTest {
     @ParameterizedTest
     @ValueSource(strings = {"mattermost", "nextcloud"})
     void theServerThatRunsIsAskedForItsVersion(String recipe) {
-        assertThat(Recipes.load(null).find(recipe).orElseThrow().detect().source())
+        assertThat(Recipes.load(null)
+                        .find(recipe)
+                        .orElseThrow()
+                        .versioning()
+                        .detect()
+                        .source())
                 .asString()
                 .contains("${url}");
     }
@@ -300,7 +305,13 @@ class RecipeTrapsTest {
                 "appcircle", Map.entry("Appcircle script version: 3.29.4\napi sha256:12\n", "3.29.4"));
         said.forEach((recipe, answer) -> {
             Pattern pattern = Pattern.compile(
-                    Recipes.load(null).find(recipe).orElseThrow().detect().pattern(), Pattern.MULTILINE);
+                    Recipes.load(null)
+                            .find(recipe)
+                            .orElseThrow()
+                            .versioning()
+                            .detect()
+                            .pattern(),
+                    Pattern.MULTILINE);
             Matcher matcher = pattern.matcher(answer.getKey());
             assertThat(matcher.find()).as(recipe).isTrue();
             assertThat(Optional.ofNullable(matcher.group("version"))).contains(answer.getValue());
@@ -309,6 +320,7 @@ class RecipeTrapsTest {
                         List.of(Recipes.load(null)
                                 .find("seafile")
                                 .orElseThrow()
+                                .versioning()
                                 .detect()
                                 .pattern()),
                         "seafile-pro-server-9.0.16"))
@@ -318,7 +330,7 @@ class RecipeTrapsTest {
     @ParameterizedTest
     @CsvSource({"taskprocessing:worker, false", "background-job:worker -t 60, false", "status, true"})
     void nextcloudIsNotMigratedBesideAWorker(String command, boolean passes) {
-        for (Recipe.Action action : List.of(
+        for (ActionSpec action : List.of(
                 action(
                         "nextcloud",
                         Phase.CHECK,

@@ -44,7 +44,8 @@ class RecipesTest {
         for (Recipe recipe : builtIn.all()) {
             assertThat(copies.revisions(recipe.name())).singleElement().satisfies(copy -> {
                 assertThat(copy.digest()).isEqualTo(recipe.digest());
-                assertThat(copy.scripts()).isEqualTo(recipe.scripts());
+                assertThat(copy.execution().scripts())
+                        .isEqualTo(recipe.execution().scripts());
             });
         }
     }

@@ -3,7 +3,7 @@ package dev.rota.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rota.contract.Recipe.Rehearsal.Stage;
+import dev.rota.contract.RehearsalSpec.Stage;
 import dev.rota.contract.yaml.ConfigException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class RehearsalSectionTest {
                   mounts: [{path: /data, from: "${rehearsal.dir}/data", when: {node.name: n1}}]
                 """);
 
-        Recipe.Rehearsal section = recipe.withQuorum().rehearsal().orElseThrow();
+        RehearsalSpec section = recipe.withQuorum().rehearsal().orElseThrow();
         assertThat(section.stages())
                 .containsOnlyKeys(Stage.BACKUP, Stage.RESTORE, Stage.SCHEMA, Stage.START, Stage.STOP);
         assertThat(section.mounts().get(0).appliesTo(Map.of("node.name", "n1"))).isTrue();

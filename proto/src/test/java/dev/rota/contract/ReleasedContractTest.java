@@ -53,7 +53,7 @@ class ReleasedContractTest {
 
         Recipe recipe = RecipeLoader.load(third.read("compose.yaml"), "compose.yaml", third);
 
-        assertThat(recipe.scripts().values())
+        assertThat(recipe.execution().scripts().values())
                 .map(Digest::sha256)
                 .containsExactly("83cb9b2d4a2d49c2a6a1f9a46a3f169f881604bf656c77d24457accbeaccc563");
         assertThat(recipe.phase(Phase.RESTORE, true).orElseThrow().actions())

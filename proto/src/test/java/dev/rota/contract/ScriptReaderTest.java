@@ -51,7 +51,7 @@ class ScriptReaderTest {
     @Test
     void aScriptSavedOnWindowsIsTheSameScript() throws IOException {
         Recipe recipe = load(REFERENCE, "\uFEFFecho 1\r\n");
-        assertThat(recipe.scripts()).containsEntry("v", "echo 1\n");
+        assertThat(recipe.execution().scripts()).containsEntry("v", "echo 1\n");
         assertThat(recipe.digest()).isEqualTo(INLINE_DIGEST);
     }
 
@@ -60,7 +60,9 @@ class ScriptReaderTest {
     void aCopyOfTheTextHasTheSameScript(String script) throws IOException {
         Recipe recipe = load(REFERENCE, script);
         Recipe copy = RecipeLoader.load(Recipes.text(recipe), "copy");
-        assertThat(copy.scripts()).containsEntry("v", script).isEqualTo(recipe.scripts());
+        assertThat(copy.execution().scripts())
+                .containsEntry("v", script)
+                .isEqualTo(recipe.execution().scripts());
         assertThat(copy.digest()).isEqualTo(recipe.digest());
     }
 

@@ -32,7 +32,8 @@ class SystemScriptTest {
     void programs() throws IOException {
         script = Files.writeString(
                 top.resolve("packages"),
-                Objects.requireNonNull(Recipes.load(null).system().scripts().get("packages")));
+                Objects.requireNonNull(
+                        Recipes.load(null).system().execution().scripts().get("packages")));
         Files.createDirectories(top.resolve("bin"));
         program("dnf", """
                 case "$*" in

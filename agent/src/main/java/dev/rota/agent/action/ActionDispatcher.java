@@ -17,7 +17,7 @@ import dev.rota.agent.action.release.LinkAction;
 import dev.rota.agent.action.release.RemoveAction;
 import dev.rota.agent.action.release.UnpackAction;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class ActionDispatcher {
      */
     public void prepare(ActionTask task) throws ActionFailure, IOException, InterruptedException {
         var unused = fetch.perform(new Work.Fetch(), task);
-        Optional<Recipe.PhaseSpec> stage =
+        Optional<PhaseSpec> stage =
                 Optional.ofNullable(task.context().recipe().phases().get(Phase.STAGE));
         FetchedArtifact fetched = new FetchedArtifact(task.context().artifact().orElseThrow(), task.context());
         if (stage.isPresent()

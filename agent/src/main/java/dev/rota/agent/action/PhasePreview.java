@@ -5,8 +5,9 @@ import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.action.observe.ConditionEvaluator;
+import dev.rota.contract.ActionSpec;
 import dev.rota.contract.Condition;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.yaml.Units;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,10 +35,10 @@ public final class PhasePreview {
     }
 
     /** The phase's actions in order, each with whether it would be skipped. */
-    public List<String> lines(Recipe.PhaseSpec phase) throws InterruptedException {
+    public List<String> lines(PhaseSpec phase) throws InterruptedException {
         List<String> lines = new ArrayList<>();
         int number = 1;
-        for (Recipe.Action action : phase.actions()) {
+        for (ActionSpec action : phase.actions()) {
             lines.add(number + ". " + context.values().text(action.title()) + "  (within "
                     + Units.format(action.within()) + ")");
             List<String> work = actions.preview(context.values().work(action.work()));

@@ -8,6 +8,7 @@ import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.contract.Compose;
+import dev.rota.contract.Query;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.enrollment.EnrollmentException;
@@ -132,7 +133,7 @@ final class ProductDetector {
 
     /** What a verb of the Compose script prints about the draft's service; empty if it fails. */
     Optional<List<String>> lines(ConfigDraft draft, String verb) throws IOException, InterruptedException {
-        Recipe.Query query = new Recipe.Query(Compose.command(List.of(verb)), "^(?<name>)(?<value>.+)$", true);
+        Query query = new Query(Compose.command(List.of(verb)), "^(?<name>)(?<value>.+)$", true);
         try {
             return Optional.of(
                     query(draft, query).stream().map(Map.Entry::getValue).toList());
@@ -141,7 +142,7 @@ final class ProductDetector {
         }
     }
 
-    private List<Map.Entry<String, String>> query(ConfigDraft draft, Recipe.Query query)
+    private List<Map.Entry<String, String>> query(ConfigDraft draft, Query query)
             throws IOException, InterruptedException, ActionFailure {
         ContextFactory contexts = contexts(draft);
         contexts.writeFiles();

@@ -7,7 +7,7 @@ import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.PhaseTrial;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Values;
 import dev.rota.contract.yaml.Units;
 import dev.rota.internal.ReplacedFacts;
@@ -85,7 +85,7 @@ final class TryCommand implements Callable<Integer> {
         }
         TrySetup setup = new TrySetup(TrySetup.recipe(named), Optional.ofNullable(config), given);
         PhaseTrial.Part part = part();
-        Recipe.PhaseSpec found = part.in(setup.recipe())
+        PhaseSpec found = part.in(setup.recipe())
                 .orElseThrow(() -> new ParameterException(
                         spec.commandLine(),
                         "recipe '" + setup.recipe().name() + "' has no " + (undo ? "undo of " : "") + "phase '" + phase
@@ -114,7 +114,7 @@ final class TryCommand implements Callable<Integer> {
     }
 
     /** The given values, completed from this node. The target release defaults to the running one, as in a restart. */
-    private static Map<String, String> known(TrySetup setup, ContextFactory contexts, Recipe.PhaseSpec phase)
+    private static Map<String, String> known(TrySetup setup, ContextFactory contexts, PhaseSpec phase)
             throws InterruptedException {
         Map<String, String> values = new TreeMap<>(setup.values());
         if (contexts.node().equals(values.getOrDefault(Values.NODE_NAME, contexts.node()))) {
@@ -145,9 +145,9 @@ final class TryCommand implements Callable<Integer> {
         }
     }
 
-    private void show(ContextFactory contexts, PhaseTrial trial, Recipe.PhaseSpec found) throws InterruptedException {
+    private void show(ContextFactory contexts, PhaseTrial trial, PhaseSpec found) throws InterruptedException {
         RedactedOutput out = new RedactedOutput(spec.commandLine().getOut());
-        String where = found.on() == Recipe.On.PEER ? ", run by a serving peer" : "";
+        String where = found.on() == PhaseSpec.On.PEER ? ", run by a serving peer" : "";
         String once = found.once() ? ", on one node of the cluster only" : "";
         out.println((undo ? "undo of " : "") + "phase " + phase + " of recipe "
                 + contexts.recipe().name() + " for node "
@@ -178,7 +178,7 @@ final class TryCommand implements Callable<Integer> {
         }));
         boolean needed = result.containsFacts("backup.path")
                 || !ReplacedFacts.of(result.getFactsMap()).locations().isEmpty()
-                || !contexts.recipe().scripts().isEmpty();
+                || !contexts.recipe().execution().scripts().isEmpty();
         if (config == null && !needed) {
             FileTrees.delete(contexts.places().data());
         }

@@ -105,7 +105,8 @@ final class Wiring {
 
     /** Whether queries may use the data directory. */
     static boolean needsFiles(Recipe recipe) {
-        return !recipe.scripts().isEmpty() || recipe.installation().discover().isPresent();
+        return !recipe.execution().scripts().isEmpty()
+                || recipe.installation().discover().isPresent();
     }
 
     /** Contexts for the product. */

@@ -1,6 +1,7 @@
 package dev.rota.agent.config;
 
 import dev.rota.agent.exec.RunAs;
+import dev.rota.contract.Parameter;
 import dev.rota.contract.Parameters;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.yaml.Problems;
@@ -17,7 +18,7 @@ public final class HomeParameters {
     public static Map<String, String> expand(
             Recipe recipe, String node, Map<String, String> configured, UnaryOperator<String> at, Problems problems) {
         Map<String, String> values = new LinkedHashMap<>(configured);
-        for (Recipe.Parameter parameter : recipe.parameters().values()) {
+        for (Parameter parameter : recipe.parameters().values()) {
             if (parameter.secret()) {
                 continue;
             }

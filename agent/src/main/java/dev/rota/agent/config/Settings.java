@@ -55,9 +55,11 @@ public record Settings(
     public static String user(Recipe recipe, String node, Map<String, String> parameters) {
         Map<String, String> values = new TreeMap<>(parameters);
         values.put(Values.NODE_NAME, node);
-        values.put(Values.NODE_MEMBER, Template.expand(recipe.member(), values));
+        values.put(Values.NODE_MEMBER, Template.expand(recipe.clustering().member(), values));
         // The product's user exists only in its container, and must not reach the container engine.
-        return Compose.applies(recipe, parameters) ? "" : Template.expand(recipe.user(), values);
+        return Compose.applies(recipe, parameters)
+                ? ""
+                : Template.expand(recipe.execution().user(), values);
     }
 
     /** PEM files: the coordinators' authority, this agent's certificate, and its key. */

@@ -5,9 +5,11 @@ import dev.rota.agent.config.Settings.Limits;
 import dev.rota.agent.config.Settings.Tls;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.contract.CensusQuery;
+import dev.rota.contract.MonitoringReader;
 import dev.rota.contract.Parameters;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
+import dev.rota.contract.SmokeTest;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.Problems;
 import dev.rota.contract.yaml.YamlMap;
@@ -105,10 +107,10 @@ public final class SettingsLoader {
         ParameterValues own = new ParameterValues(map.get("parameters"), base);
         ParameterValues ofSystem = new ParameterValues(map.get("system"), base);
         Optional<Recipe> named = recipes.flatMap(all -> recipe(all, map));
-        List<Recipe.SmokeTest> smoke =
-                named.flatMap(r -> map.get("smoke").map(r::readSmokeTests)).orElse(List.of());
-        List<CensusQuery> census =
-                named.flatMap(r -> map.get("census").map(r::readCensus)).orElse(List.of());
+        List<SmokeTest> smoke = named.flatMap(r -> map.get("smoke").map(n -> MonitoringReader.moreSmokeTests(r, n)))
+                .orElse(List.of());
+        List<CensusQuery> census = named.flatMap(r -> map.get("census").map(n -> MonitoringReader.moreCensus(r, n)))
+                .orElse(List.of());
         Optional<Recipe> recipe = named.map(r -> own.mark(r).withChecks(smoke, census));
         Map<String, String> parameters =
                 recipe.map(r -> resolve(r, node, own, "parameters", map)).orElse(Map.of());

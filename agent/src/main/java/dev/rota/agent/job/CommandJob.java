@@ -14,7 +14,7 @@ import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.StepMeasurements;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.StepCode;
 import dev.rota.internal.CommandDefinition;
 import dev.rota.wire.agent.v1.CommandOrder;
@@ -88,8 +88,8 @@ record CommandJob(
         if (phase != Phase.WHILE_STOPPED) {
             return Optional.empty();
         }
-        Recipe.PhaseSpec spec = new Recipe.PhaseSpec(
-                phase, Recipe.On.SELF, false, false, command.timeout(), Optional.empty(), List.of(), List.of());
+        PhaseSpec spec = new PhaseSpec(
+                phase, PhaseSpec.On.SELF, false, false, command.timeout(), Optional.empty(), List.of(), List.of());
         return StoppedNodeGuard.ensure(directory, order, spec, contexts.step(order), actions, reporter);
     }
 

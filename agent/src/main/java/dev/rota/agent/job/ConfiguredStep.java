@@ -11,7 +11,7 @@ import dev.rota.agent.step.Outcome;
 import dev.rota.agent.step.StepMeasurements;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.file.DurableFiles;
 import dev.rota.wire.agent.v1.RunStep;
 import java.io.IOException;
@@ -69,7 +69,7 @@ record ConfiguredStep(
 
     /** A product that exited when it reloaded the rejected files must be started with the restored ones. */
     private Optional<JobRunner> starter(Phase phase) throws IOException, InterruptedException {
-        Optional<Recipe.PhaseSpec> start = context.recipe().phase(Phase.START, true);
+        Optional<PhaseSpec> start = context.recipe().phase(Phase.START, true);
         JobDirectory own = new JobDirectory(directory.path().resolve("start"));
         if (phase != Phase.RELOAD || !order.getLastGood() || order.getModules() || start.isEmpty()) {
             return Optional.empty();

@@ -14,6 +14,7 @@ import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.Activation;
 import dev.rota.contract.NodeRole;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Template;
 import dev.rota.contract.Values;
@@ -164,19 +165,19 @@ public record ContextFactory(
     private StepContext observation(Map<String, String> parameterValues) {
         Map<String, String> values = withFiles(parameterValues);
         values.put(Values.NODE_NAME, node);
-        values.put(Values.NODE_MEMBER, Template.expand(recipe.member(), values));
+        values.put(Values.NODE_MEMBER, Template.expand(recipe.clustering().member(), values));
         return context(values, Optional.empty());
     }
 
     /** The phase that a step runs, or that phase's undo actions; empty if the recipe has none. */
-    static Optional<Recipe.PhaseSpec> phase(Recipe recipe, JobId id, RunStep order) {
+    static Optional<PhaseSpec> phase(Recipe recipe, JobId id, RunStep order) {
         if (order.getVerifyOnly()) {
-            return Optional.of(new Recipe.PhaseSpec(
+            return Optional.of(new PhaseSpec(
                     id.phase(),
-                    Recipe.On.SELF,
+                    PhaseSpec.On.SELF,
                     false,
                     false,
-                    Recipe.PhaseSpec.DEFAULT_WITHIN,
+                    PhaseSpec.DEFAULT_WITHIN,
                     Optional.empty(),
                     List.of(),
                     List.of()));
@@ -184,10 +185,10 @@ public record ContextFactory(
         if (order.getSqlCount() > 0) {
             return recipe.installation().sql();
         }
-        Optional<Recipe.PhaseSpec> phase = order.getModules()
+        Optional<PhaseSpec> phase = order.getModules()
                 ? recipe.modules().flatMap(m -> m.phase(id.phase(), order.getBack()))
                 : recipe.phase(id.phase(), order.getBack(), Activation.of(order.getActivation()));
-        return order.getUndo() ? phase.filter(p -> !p.undo().isEmpty()).map(Recipe.PhaseSpec::taken) : phase;
+        return order.getUndo() ? phase.filter(p -> !p.undo().isEmpty()).map(PhaseSpec::taken) : phase;
     }
 
     /**
@@ -261,7 +262,7 @@ public record ContextFactory(
     StepContext list(ListModules request) {
         Map<String, String> values = withFiles(parameters.values());
         values.put(Values.NODE_NAME, node);
-        values.put(Values.NODE_MEMBER, Template.expand(recipe.member(), values));
+        values.put(Values.NODE_MEMBER, Template.expand(recipe.clustering().member(), values));
         values.put(Values.MODULE_NAMES, String.join(" ", request.getNamesList()));
         Optional<ArtifactRef> offered =
                 request.hasOffered() ? Optional.of(artifact(request.getOffered())) : Optional.empty();

@@ -31,6 +31,7 @@ import dev.rota.agent.step.Outcome;
 import dev.rota.agent.step.StepMeasurements;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
@@ -395,13 +396,13 @@ public final class JobManager implements AutoCloseable {
             return new CopyJob(directory, order, about, backups, reporter).run(id.phase());
         }
         Recipe recipe = about.recipe();
-        Optional<Recipe.PhaseSpec> found = ContextFactory.phase(recipe, id, order);
+        Optional<PhaseSpec> found = ContextFactory.phase(recipe, id, order);
         if (found.isEmpty() || !order.getRecipeDigest().equals(recipe.digest())) {
             StepMeasurements ledger = StepMeasurements.begin(contexts.clock().instant());
             String message = "the recipe was changed while the step was in progress; how far it got is unknown";
             return new JobState.Finished(Verdict.failed(StepCode.RECIPE_MISMATCH, message, "", ""), ledger);
         }
-        Recipe.PhaseSpec phase = found.get();
+        PhaseSpec phase = found.get();
         StepContext context =
                 about.with(directory.clock(contexts.clock().instant())).step(order);
         if ((order.getBack() || order.getLastGood())
@@ -466,7 +467,7 @@ public final class JobManager implements AutoCloseable {
         moduleSteps.begin(order, id.phase());
         JobState.Finished end;
         try {
-            end = phase.on() == Recipe.On.SELF
+            end = phase.on() == PhaseSpec.On.SELF
                     ? new ConfiguredStep(configuration, directory, order, context, actions, reporter)
                             .run(id.phase(), runner)
                     : runner.run();
@@ -489,7 +490,8 @@ public final class JobManager implements AutoCloseable {
             return new JobState.Finished(noRoom.get(), end.ledger());
         }
         if (id.phase() == Phase.INSTALL) {
-            Optional<Verdict> unwritten = flush(Path.of(context.values().text(recipe.installed())));
+            Optional<Verdict> unwritten =
+                    flush(Path.of(context.values().text(recipe.installation().installed())));
             if (unwritten.isPresent()) {
                 return new JobState.Finished(unwritten.get(), end.ledger());
             }
@@ -542,8 +544,7 @@ public final class JobManager implements AutoCloseable {
     }
 
     /** Creates the backup directory for the recipe's user, if the phase refers to it. */
-    private static void makeBackupDirectory(StepContext context, Recipe.PhaseSpec phase, Path backup)
-            throws IOException {
+    private static void makeBackupDirectory(StepContext context, PhaseSpec phase, Path backup) throws IOException {
         if (TemplateExpander.uses(phase, Values.BACKUP_DIR)) {
             DurableFiles.directories(backup.resolveSibling(".").normalize(), DataLayout.BACKUPS_OF_A_HOP);
             DurableFiles.directories(backup);

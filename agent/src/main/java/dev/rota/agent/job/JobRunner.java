@@ -22,7 +22,8 @@ import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.JobTransition;
 import dev.rota.agent.step.Outcome;
 import dev.rota.agent.step.Verdict;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.ActionSpec;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
@@ -42,7 +43,7 @@ final class JobRunner {
     private static final int CONDITION_TAIL = 4096;
 
     private final JobDirectory directory;
-    private final Recipe.PhaseSpec phase;
+    private final PhaseSpec phase;
     private final StepContext context;
     private final ConditionEvaluator conditions;
     private final ActionDispatcher actions;
@@ -63,7 +64,7 @@ final class JobRunner {
 
     JobRunner(
             JobDirectory directory,
-            Recipe.PhaseSpec phase,
+            PhaseSpec phase,
             StepContext context,
             ActionDispatcher actions,
             Duration timeout,
@@ -144,7 +145,7 @@ final class JobRunner {
     }
 
     private JobEvent ask(JobState.Asking s) throws InterruptedException {
-        Recipe.Action action = action(s.index());
+        ActionSpec action = action(s.index());
         if (!context.values().applies(action)) {
             resuming = false;
             return new JobEvent.AlreadyDone(0);
@@ -164,7 +165,7 @@ final class JobRunner {
     }
 
     private JobEvent work(JobState.Working s) throws InterruptedException {
-        Recipe.Action action = action(s.index());
+        ActionSpec action = action(s.index());
         reporter.begin(s.index(), phase.actions().size(), title(s.index()));
         Work work = context.values().work(action.work());
         ActionTask task = new ActionTask(
@@ -218,7 +219,7 @@ final class JobRunner {
     }
 
     private JobEvent prove(JobState.Proving s) throws InterruptedException {
-        Recipe.Action action = action(s.index());
+        ActionSpec action = action(s.index());
         if (action.until().isEmpty()) {
             return new JobEvent.Proven(s.ended());
         }
@@ -304,11 +305,11 @@ final class JobRunner {
         return new Deadline(state.ledger().startedAt().plus(timeout), context.clock());
     }
 
-    private Deadline deadline(JobState state, Instant since, Recipe.Action action) {
+    private Deadline deadline(JobState state, Instant since, ActionSpec action) {
         return stepDeadline(state).orEarlier(since.plus(action.within()));
     }
 
-    private Recipe.Action action(int index) {
+    private ActionSpec action(int index) {
         return phase.actions().get(index);
     }
 

@@ -8,7 +8,7 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ModuleQuery;
 import dev.rota.agent.action.observe.OriginQuery;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.ModuleSpec;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
@@ -69,7 +69,7 @@ public final class ModuleLister {
                     + " differs from the coordinator's; install the same file on both";
             return refused(request, StepCode.RECIPE_MISMATCH.name(), message);
         }
-        Optional<Recipe.Modules> modules = contexts.recipe().modules();
+        Optional<ModuleSpec> modules = contexts.recipe().modules();
         if (modules.isEmpty() && !request.getOrigin()) {
             String message = "recipe " + contexts.recipe().name() + " has no modules that can be reloaded while the"
                     + " product runs";
@@ -98,7 +98,7 @@ public final class ModuleLister {
         }
     }
 
-    private synchronized ModuleList ask(ContextFactory contexts, ListModules request, Recipe.Modules modules)
+    private synchronized ModuleList ask(ContextFactory contexts, ListModules request, ModuleSpec modules)
             throws ActionFailure, IOException, InterruptedException {
         StepContext context = contexts.list(request);
         if (context.artifact().isPresent()) {

@@ -10,6 +10,7 @@ import dev.rota.agent.file.RememberedValue;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.NodeRole;
 import dev.rota.contract.Parameters;
+import dev.rota.contract.Query;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Text;
 import dev.rota.contract.yaml.Problems;
@@ -67,7 +68,7 @@ public final class NodeParameters {
     public void load(Path data) throws IOException {
         places = Optional.of(new DataLayout(data));
         roleFile = Optional.of(new DataLayout(data).role())
-                .filter(file -> !recipe.availability().roles().isEmpty());
+                .filter(file -> !recipe.clustering().roles().isEmpty());
         if (recipe.installation().discover().isPresent()) {
             Properties stored = new Properties();
             stored.load(new StringReader(DurableFiles.readText(file(data)).orElse("")));
@@ -145,7 +146,7 @@ public final class NodeParameters {
      * @return why the last attempt failed, or that it has not ended
      */
     Optional<String> refresh(StepContext context, boolean force, Duration patience) throws InterruptedException {
-        Optional<Recipe.Query> query = recipe.installation().discover();
+        Optional<Query> query = recipe.installation().discover();
         if (query.isEmpty()) {
             return Optional.empty();
         }
@@ -171,7 +172,7 @@ public final class NodeParameters {
         }
     }
 
-    private synchronized Future<Optional<String>> startIfDue(Recipe.Query query, StepContext context, boolean force) {
+    private synchronized Future<Optional<String>> startIfDue(Query query, StepContext context, boolean force) {
         Instant now = context.clock().instant();
         boolean due = force
                 || discovered.isEmpty()
@@ -190,7 +191,7 @@ public final class NodeParameters {
         return attempt;
     }
 
-    private Optional<String> discover(Recipe.Query query, StepContext context) throws InterruptedException {
+    private Optional<String> discover(Query query, StepContext context) throws InterruptedException {
         try {
             Map<String, String> found = ask(query, context);
             if (!discovered.isEmpty() && !found.equals(discovered)) {
@@ -215,8 +216,7 @@ public final class NodeParameters {
         }
     }
 
-    private Map<String, String> ask(Recipe.Query query, StepContext context)
-            throws ActionFailure, InterruptedException {
+    private Map<String, String> ask(Query query, StepContext context) throws ActionFailure, InterruptedException {
         Map<String, String> found = new TreeMap<>();
         new ProductQueries(context, LIMIT)
                 .pairs(query, Deadline.in(LIMIT, context.clock()), "the installation")

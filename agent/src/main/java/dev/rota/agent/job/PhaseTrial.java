@@ -11,6 +11,7 @@ import dev.rota.agent.job.store.JobStore;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.ArtifactName;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.file.Digests;
@@ -99,10 +100,10 @@ public final class PhaseTrial {
     /** The part of a recipe to try. */
     public record Part(Phase phase, boolean back, boolean undo) {
         /** Finds this part in a recipe. */
-        public Optional<Recipe.PhaseSpec> in(Recipe recipe) {
-            Optional<Recipe.PhaseSpec> spec = recipe.phase(phase, back);
+        public Optional<PhaseSpec> in(Recipe recipe) {
+            Optional<PhaseSpec> spec = recipe.phase(phase, back);
             return undo
-                    ? spec.filter(s -> !s.undo().isEmpty()).map(Recipe.PhaseSpec::taken)
+                    ? spec.filter(s -> !s.undo().isEmpty()).map(PhaseSpec::taken)
                     : spec.map(s -> StoppedNodeGuard.shown(recipe, s, back));
         }
     }
@@ -136,7 +137,7 @@ public final class PhaseTrial {
     }
 
     /** Describes the actions in order, and which of them are already done. Changes nothing. */
-    public List<String> preview(Recipe.PhaseSpec phase) throws InterruptedException {
+    public List<String> preview(PhaseSpec phase) throws InterruptedException {
         RunStep.Builder shown = order.toBuilder();
         unknown.forEach(name -> shown.putValues(name, "<" + name + ">"));
         StepContext context = contexts.step(shown.build());

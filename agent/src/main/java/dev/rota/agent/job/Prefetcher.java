@@ -9,7 +9,7 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobDirectory;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Values;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
@@ -51,7 +51,7 @@ final class Prefetcher {
     }
 
     /** Starts the phase stage, which the rollout repeats with what is then already on the node. */
-    synchronized void stage(Recipe.PhaseSpec phase, StepContext context) {
+    synchronized void stage(PhaseSpec phase, StepContext context) {
         start(context.artifact().orElseThrow(), true, () -> runStage(phase, context));
     }
 
@@ -92,7 +92,7 @@ final class Prefetcher {
         running = Optional.empty();
     }
 
-    private void runStage(Recipe.PhaseSpec phase, StepContext context) {
+    private void runStage(PhaseSpec phase, StepContext context) {
         String release = context.values().asMap().get(Values.RELEASE_VERSION);
         try {
             staging.lockInterruptibly();

@@ -81,7 +81,7 @@ final class ReplacedDataStore {
                 .orElseGet(() -> origin(order, context.clock().instant()).build());
         // A recipe that can merge knows better than the times of its files.
         Optional<Instant> since =
-                backedUp.filter(any -> context.recipe().extensions().merge().isEmpty());
+                backedUp.filter(any -> context.recipe().installation().merge().isEmpty());
         List<Backup> kept = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         try {

@@ -8,8 +8,8 @@ import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.agent.action.archive.RoomEstimate;
 import dev.rota.agent.action.observe.ConditionEvaluator;
 import dev.rota.agent.step.Verdict;
+import dev.rota.contract.ActionSpec;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
@@ -83,10 +83,10 @@ record RoomCheck(RunStep order, Phase phase, StepContext context, Progress progr
     private void addBackups(RoomEstimate room) throws IOException, InterruptedException {
         // A soft hop never restores shared data.
         boolean withRollback = !order.getBack()
-                && !(context.recipe().dataShared()
+                && !(context.recipe().clustering().dataShared()
                         && order.getValuesOrDefault(Values.HOP_MODE, "").equals("soft"));
         ConditionEvaluator conditions = new ConditionEvaluator(context);
-        for (Recipe.Action action : new RestoreLayout(context).backupActions()) {
+        for (ActionSpec action : new RestoreLayout(context).backupActions()) {
             if (action.work() instanceof Work.Archive archive
                     && (action.unless().isEmpty()
                             || conditions.missing(action.unless(), deadline()).isPresent())) {

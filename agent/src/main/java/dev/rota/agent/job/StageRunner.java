@@ -8,6 +8,7 @@ import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.ScriptFiles;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.agent.step.JobState;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepProgress;
@@ -23,7 +24,7 @@ public final class StageRunner {
     private final ActionDispatcher actions = new ActionDispatcher();
 
     /** Runs a stage in a new job directory, and returns its result with the facts that its commands printed. */
-    public StepResult run(Recipe.PhaseSpec stage, StepContext context, Path directory, Consumer<StepProgress> progress)
+    public StepResult run(PhaseSpec stage, StepContext context, Path directory, Consumer<StepProgress> progress)
             throws IOException, InterruptedException {
         JobId id = new JobId("rehearsal", "copy", stage.phase(), 1);
         JobDirectory job = new JobDirectory(directory);

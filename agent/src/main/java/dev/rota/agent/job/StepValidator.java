@@ -6,6 +6,8 @@ import dev.rota.agent.file.DiskFullException;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.step.Verdict;
+import dev.rota.contract.ActionSpec;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.StepCode;
@@ -42,7 +44,7 @@ final class StepValidator {
                                             + " every parameter that revision requires, and none added since"
                                     : ""));
         }
-        Optional<Recipe.PhaseSpec> found = ContextFactory.phase(recipe, id, order);
+        Optional<PhaseSpec> found = ContextFactory.phase(recipe, id, order);
         if (found.isEmpty()) {
             return refused(
                     StepCode.NO_PHASE,
@@ -50,7 +52,7 @@ final class StepValidator {
                             + (order.getUndo() ? "undo of phase " : "phase ")
                             + id.phase().label() + (order.getModules() ? " for modules" : ""));
         }
-        Recipe.PhaseSpec phase = found.get();
+        PhaseSpec phase = found.get();
         if (order.getValuesCount() > MAX_VALUES
                 || order.getValuesMap().entrySet().stream()
                         .anyMatch(e -> e.getValue().length() > longest(e.getKey()))) {
@@ -67,7 +69,7 @@ final class StepValidator {
         }
         try {
             StepContext context = contexts.step(order);
-            expandAll(phase, context.values(), recipe.environment());
+            expandAll(phase, context.values(), recipe.execution().environment());
         } catch (IllegalArgumentException e) {
             return refused(StepCode.MISSING_VALUE, String.valueOf(e.getMessage()));
         }
@@ -78,9 +80,9 @@ final class StepValidator {
         return value.equals(Values.MODULE_NAMES) || value.equals(Values.PATCH_PACKAGES) ? MAX_NAMES : MAX_VALUE;
     }
 
-    private static void expandAll(Recipe.PhaseSpec phase, TemplateExpander values, Map<String, String> environment) {
+    private static void expandAll(PhaseSpec phase, TemplateExpander values, Map<String, String> environment) {
         environment.values().forEach(values::text);
-        for (Recipe.Action action : phase.actions()) {
+        for (ActionSpec action : phase.actions()) {
             if (!values.applies(action)) {
                 continue;
             }
@@ -93,12 +95,12 @@ final class StepValidator {
     }
 
     /** Refuses only phases that write, because a full disk must not prevent stopping or starting the product. */
-    private Optional<Verdict> diskRefusal(Recipe.PhaseSpec phase) throws IOException {
+    private Optional<Verdict> diskRefusal(PhaseSpec phase) throws IOException {
         // A conditional restore may not run at all, and enforces the floor itself if it does.
         boolean writes = phase.actions().stream()
                 .filter(action -> !(action.work() instanceof Work.Restore)
                         || action.unless().isEmpty())
-                .map(Recipe.Action::work)
+                .map(ActionSpec::work)
                 .anyMatch(StepValidator::writes);
         try {
             if (writes) {

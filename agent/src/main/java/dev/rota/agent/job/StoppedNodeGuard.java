@@ -12,6 +12,7 @@ import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.Outcome;
 import dev.rota.contract.Condition;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.wire.agent.v1.RunStep;
@@ -36,16 +37,15 @@ final class StoppedNodeGuard {
     private StoppedNodeGuard() {}
 
     /** The actions that stop the node, if the phase needs it stopped and the recipe has conditions that confirm the stop. */
-    private static Optional<Recipe.PhaseSpec> before(
-            Recipe recipe, Recipe.PhaseSpec phase, boolean back, boolean stoppedBackup) {
+    private static Optional<PhaseSpec> before(Recipe recipe, PhaseSpec phase, boolean back, boolean stoppedBackup) {
         boolean needsOne = NEED_ONE.contains(phase.phase()) || (phase.phase() == Phase.BACKUP && stoppedBackup);
-        return needsOne && phase.on() == Recipe.On.SELF
+        return needsOne && phase.on() == PhaseSpec.On.SELF
                 ? recipe.phase(Phase.STOP, back).filter(stop -> !proof(stop).isEmpty())
                 : Optional.empty();
     }
 
     /** The stop conditions, without those that need a running product. */
-    private static List<Condition> proof(Recipe.PhaseSpec stop) {
+    private static List<Condition> proof(PhaseSpec stop) {
         return stop.actions().stream()
                 .flatMap(a -> a.until().stream())
                 .filter(c -> !(c instanceof Condition.MemberListed || c instanceof Condition.VersionRuns))
@@ -53,7 +53,7 @@ final class StoppedNodeGuard {
     }
 
     /** Combines the stop actions and the phase into one phase, for display. */
-    static Recipe.PhaseSpec shown(Recipe recipe, Recipe.PhaseSpec phase, boolean back) {
+    static PhaseSpec shown(Recipe recipe, PhaseSpec phase, boolean back) {
         return before(recipe, phase, back, false)
                 .map(stop -> phase.with(Stream.concat(stop.actions().stream(), phase.actions().stream())
                         .toList()))
@@ -68,18 +68,18 @@ final class StoppedNodeGuard {
     static Optional<JobState.Finished> ensure(
             JobDirectory step,
             RunStep order,
-            Recipe.PhaseSpec phase,
+            PhaseSpec phase,
             StepContext context,
             ActionDispatcher actions,
             JobReporter reporter)
             throws IOException, InterruptedException {
         boolean stoppedBackup = Values.STOPPED_BACKUP.equals(order.getValuesOrDefault(Values.HOP_BACKUP, ""));
-        Optional<Recipe.PhaseSpec> found = before(context.recipe(), phase, order.getBack(), stoppedBackup);
+        Optional<PhaseSpec> found = before(context.recipe(), phase, order.getBack(), stoppedBackup);
         if (order.getModules() || order.getUndo() || found.isEmpty() || mayBeAtWork(step)) {
             return Optional.empty();
         }
         new HostBoot().awaitEnd();
-        Recipe.PhaseSpec stop = found.get();
+        PhaseSpec stop = found.get();
         Deadline look = new Deadline(context.clock().instant().plus(stop.within()), context.clock());
         if (new ConditionEvaluator(context)
                 .missing(

@@ -39,7 +39,7 @@ public final class TestAccountRequests {
                     && !TestAccount.isExempt(contexts.observation())) {
                 account.create(names.of(contexts.node()));
                 StoredAccount.read(contexts.places()).map(StoredAccount::name).ifPresent(result::setAccount);
-            } else if (contexts.recipe().extensions().testAccount().isEmpty()) {
+            } else if (contexts.recipe().monitoring().testAccount().isEmpty()) {
                 result.setError("the recipe " + contexts.recipe().name() + " on this node has no test account");
             }
         } catch (ActionFailure | IOException | IllegalArgumentException e) {

@@ -91,7 +91,14 @@ public final class Bench {
 
     public static Work.Run run(String... command) {
         return new Work.Run(
-                List.of(command), Map.of(), Optional.empty(), Optional.empty(), List.of(0), List.of(), List.of());
+                List.of(command),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(0),
+                List.of(),
+                List.of(),
+                Optional.empty());
     }
 
     public static Work.Http get(String url) {

@@ -41,7 +41,14 @@ class CommandsTest {
 
     private static Work.Run judged(List<Integer> exit, List<String> expect, List<String> reject, String script) {
         return new Work.Run(
-                List.of("sh", "-c", script), Map.of(), Optional.empty(), Optional.empty(), exit, expect, reject);
+                List.of("sh", "-c", script),
+                Map.of(),
+                Optional.empty(),
+                Optional.empty(),
+                exit,
+                expect,
+                reject,
+                Optional.empty());
     }
 
     @Test
@@ -71,7 +78,8 @@ class CommandsTest {
                 Optional.empty(),
                 List.of(0),
                 List.of(),
-                List.of());
+                List.of(),
+                Optional.empty());
         List<String> names = bench.perform(run)
                 .output()
                 .lines()

@@ -69,7 +69,7 @@ class ProxyTest {
     private ActionResult tell(ProxyState state, Duration within)
             throws ActionFailure, IOException, InterruptedException {
         Work work = new Work.Haproxy(
-                "127.0.0.1:" + socket.getLocalPort(), "web", Optional.of("n1"), Optional.empty(), state);
+                "127.0.0.1:" + socket.getLocalPort(), "web", Optional.of("n1"), Optional.empty(), state, "");
         return new Bench(root).perform(work, within);
     }
 

@@ -54,7 +54,7 @@ public final class ConfirmedSteps {
     /** A step that the recipe asks for in every upgrade is an action for that one rollout. */
     private boolean belongsToRelease(ManualStep step) {
         return step.cited().isPresent()
-                || recipe.manual().stream()
+                || recipe.upgrades().manual().stream()
                         .anyMatch(own -> (own.release().isPresent() || own.to().isPresent())
                                 && step.title().startsWith(own.what()));
     }

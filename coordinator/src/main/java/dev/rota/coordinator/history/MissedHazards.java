@@ -3,7 +3,7 @@ package dev.rota.coordinator.history;
 import dev.rota.contract.Change;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.Hazard;
+import dev.rota.contract.UpgradeRules.Hazard;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.Release;
@@ -43,7 +43,7 @@ public final class MissedHazards {
         this.recipe = recipe;
         this.state = state;
         this.rehearsals = state.registry().rehearsals();
-        this.hazards = recipe.map(Recipe::hazards).orElse(List.of());
+        this.hazards = recipe.map(r -> r.upgrades().hazards()).orElse(List.of());
     }
 
     /** Describes the hazard to the data that a hop passes although it is soft. */
@@ -145,7 +145,14 @@ public final class MissedHazards {
     private boolean noLongerSoft(Plan plan, PlannedHop hop) {
         return hop.mode() == Mode.SOFT
                 && revised(plan, hop)
-                        .filter(r -> !r.procedure().soft(Change.of(hop.from(), hop.to(), r.seriesParts()), false)
+                        .filter(r -> !r.upgrades()
+                                        .procedure()
+                                        .soft(
+                                                Change.of(
+                                                        hop.from(),
+                                                        hop.to(),
+                                                        r.versioning().seriesParts()),
+                                                false)
                                 && !r.downgradeAllowed(hop.from(), hop.to()))
                         .isPresent()
                 && !state.release(plan.product(), hop.to())

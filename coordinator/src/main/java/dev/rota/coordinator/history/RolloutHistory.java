@@ -1,9 +1,9 @@
 package dev.rota.coordinator.history;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.RollbackClaim;
+import dev.rota.contract.UpgradeRules.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;

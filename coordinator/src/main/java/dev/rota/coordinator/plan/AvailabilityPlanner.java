@@ -161,7 +161,7 @@ public final class AvailabilityPlanner implements Planner {
         }
         Topology topology = in.topology();
         List<String> roles = new ArrayList<>(
-                in.recipe().availability().roles().stream().map(NodeRole::name).toList());
+                in.recipe().clustering().roles().stream().map(NodeRole::name).toList());
         if (plan.to().compareTo(plan.from()) < 0) {
             Collections.reverse(roles);
         }
@@ -240,7 +240,8 @@ public final class AvailabilityPlanner implements Planner {
 
     /** Nodes that neither form a cluster nor share data can be stopped separately. */
     private static boolean stopsTogether(Plan plan, Recipe recipe) {
-        return plan.mode() == Mode.FULL_STOP && (recipe.clustered() || recipe.dataShared());
+        return plan.mode() == Mode.FULL_STOP
+                && (recipe.clustering().clustered() || recipe.clustering().dataShared());
     }
 
     private static Optional<Refused> stopsExcluded(PlanInputs in, Plan plan) {

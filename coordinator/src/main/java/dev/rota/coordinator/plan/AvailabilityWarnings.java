@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.Availability;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -23,7 +23,7 @@ public final class AvailabilityWarnings {
     /** The warnings for a plan that works on these nodes. */
     public static List<String> of(PlanInputs in, List<Inventory.Node> nodes, boolean upgrade) {
         List<String> warnings = new ArrayList<>();
-        String omitted = Recipe.Availability.NEED_PRODUCT.stream()
+        String omitted = Availability.NEED_PRODUCT.stream()
                 .filter(phase ->
                         in.recipe().phases().containsKey(phase) && !in.recipe().worksWhileStopped(phase))
                 .map(Phase::label)

@@ -13,7 +13,7 @@ public final class MonitoringPlanner {
 
     public static MonitoringPolicy of(PlanInputs in, PlanRequest request) {
         MonitoringPolicy asked = request.options().monitoring();
-        Duration between = in.recipe().watching().betweenStable();
+        Duration between = in.recipe().monitoring().betweenStable();
         return new MonitoringPolicy(
                 in.monitoring().probe(),
                 asked.budget(),

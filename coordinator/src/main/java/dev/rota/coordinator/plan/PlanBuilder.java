@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.GateSettings;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -53,9 +53,9 @@ public final class PlanBuilder {
         this.now = now;
         this.by = by;
         this.options = options;
-        this.gate = options.gate().applyTo(recipe.gate());
-        this.replicasCompared = recipe.replicas().isPresent()
-                || recipe.availability().roles().stream()
+        this.gate = options.gate().applyTo(recipe.monitoring().gate());
+        this.replicasCompared = recipe.clustering().replicas().isPresent()
+                || recipe.clustering().roles().stream()
                         .anyMatch(r -> r.replicas().isPresent());
     }
 
@@ -124,7 +124,7 @@ public final class PlanBuilder {
                 batches,
                 gate,
                 turns,
-                recipe.members().isPresent(),
+                recipe.clustering().members().isPresent(),
                 replicasCompared,
                 Safeguards.of(
                         recipe, absent, topology.map(t -> t.groups(options)).orElse(List.of()), neighbours),

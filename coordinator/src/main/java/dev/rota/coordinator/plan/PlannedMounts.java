@@ -62,8 +62,10 @@ public final class PlannedMounts {
 
     /** The plan with these entries and their warnings. The agents warn of shared mounts. */
     Plan recorded(Recipe recipe) {
-        boolean allAreData =
-                !recipe.environment().getOrDefault("ROTA_COMPOSE_WITH", "").isEmpty();
+        boolean allAreData = !recipe.execution()
+                .environment()
+                .getOrDefault("ROTA_COMPOSE_WITH", "")
+                .isEmpty();
         List<String> warnings = new ArrayList<>();
         SortedMap<String, String> description = new TreeMap<>();
         mounts.forEach((node, all) -> {

@@ -1,6 +1,9 @@
 package dev.rota.coordinator.plan;
 
+import dev.rota.contract.GateSettings;
+import dev.rota.contract.ModuleSpec;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -36,17 +39,16 @@ public final class RecipeChange {
             if (!group.checks().equals(NodeGroup.Checks.of(group.checks().quorum() ? own.withQuorum() : own))
                     || (!group.id().role().isEmpty()
                             && recipe.role(group.id().role()).isEmpty())
-                    || group.id().shard().isEmpty()
-                            == own.availability().shard().isPresent()) {
+                    || group.id().shard().isEmpty() == own.clustering().shard().isPresent()) {
                 return Optional.of("it adds or removes a query, the quorum or 'ok_to_stop'"
                         + group.id().where());
             }
         }
-        if (plan.membersCompared() != recipe.members().isPresent()) {
+        if (plan.membersCompared() != recipe.clustering().members().isPresent()) {
             return Optional.of("it " + (plan.membersCompared() ? "removes" : "adds") + " the query 'members'");
         }
         if (plan.replicasCompared()
-                && recipe.replicas().isEmpty()
+                && recipe.clustering().replicas().isEmpty()
                 && plan.safeguards().groups().isEmpty()) {
             return Optional.of("it removes the query 'replicas'");
         }
@@ -86,9 +88,9 @@ public final class RecipeChange {
                 .map(b -> new Batch(
                         b.title(), b.lanes().stream().map(this::adapted).toList(), b.safePoint()))
                 .toList();
-        Recipe.GateSettings gate = recipe.modules()
+        GateSettings gate = recipe.modules()
                 .filter(m -> plan.reload().isPresent())
-                .map(Recipe.Modules::gate)
+                .map(ModuleSpec::gate)
                 .orElse(plan.operation().gate(recipe));
         Safeguards safeguards = Safeguards.of(
                 plan.safeguards().quorum() ? recipe.withQuorum() : recipe,
@@ -119,7 +121,7 @@ public final class RecipeChange {
                         .toList());
     }
 
-    private Optional<Recipe.PhaseSpec> spec(PlannedStep step) {
+    private Optional<PhaseSpec> spec(PlannedStep step) {
         if (plan.bySystem(step.phase(), step.undo())) {
             return Optional.empty();
         }

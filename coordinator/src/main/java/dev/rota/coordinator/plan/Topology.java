@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan;
 import dev.rota.contract.NodeRole;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.UpgradeRules;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeGroup;
@@ -63,7 +64,7 @@ public final class Topology {
 
     /** The position of a node's role in the upgrade order. */
     public int rank(String node) {
-        List<NodeRole> roles = recipe.availability().roles();
+        List<NodeRole> roles = recipe.clustering().roles();
         return recipe.role(of(node).role()).map(roles::indexOf).orElse(roles.size());
     }
 
@@ -79,12 +80,13 @@ public final class Topology {
         return byRole(stopOrder, Function.identity()).stream()
                 .map(nodes -> {
                     String role = of(nodes.get(0)).role();
-                    Recipe.Availability needs = recipe.forRole(role).availability();
-                    boolean needsMajority = needs.quorum() && recipe.fullStop() != Recipe.FullStop.MASTER_FIRST;
+                    Recipe own = recipe.forRole(role);
+                    boolean needsMajority = own.availability().quorum()
+                            && recipe.upgrades().fullStop() != UpgradeRules.FullStop.MASTER_FIRST;
                     return new Wave(
                             new GroupId(role, ""),
                             nodes,
-                            needsMajority || needs.shard().isPresent());
+                            needsMajority || own.clustering().shard().isPresent());
                 })
                 .toList();
     }
@@ -102,7 +104,7 @@ public final class Topology {
     private Optional<String> unassigned(Inventory.Node n) {
         GroupId id = of(n.name());
         List<String> roles =
-                recipe.availability().roles().stream().map(NodeRole::name).toList();
+                recipe.clustering().roles().stream().map(NodeRole::name).toList();
         String command = "'rota nodes add " + cluster.name() + " " + n.name() + " --role ";
         if (!view.containsKey(n.name()) || !recipe.grouped()) {
             return Optional.empty();
@@ -117,7 +119,7 @@ public final class Topology {
                     + "; run " + command + "ROLE' with one of " + String.join(", ", roles));
         }
         return id.shard().isEmpty()
-                        && recipe.forRole(id.role()).availability().shard().isPresent()
+                        && recipe.forRole(id.role()).clustering().shard().isPresent()
                 ? Optional.of("does not report its shard; repair its product, or use --exclude " + n.name()
                         + " if it is stopped. 'rota why " + n.name() + "' shows what fails")
                 : Optional.empty();

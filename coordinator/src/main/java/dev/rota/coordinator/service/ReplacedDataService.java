@@ -69,7 +69,7 @@ public final class ReplacedDataService {
     private void requireMerge(Inventory.Cluster cluster) throws Refusal {
         if (config.recipes()
                 .find(cluster.recipe())
-                .flatMap(recipe -> recipe.extensions().merge())
+                .flatMap(recipe -> recipe.installation().merge())
                 .isEmpty()) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.codec;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
@@ -220,7 +220,7 @@ final class States {
                                 mixed,
                                 List.of(new Plan.PlannedStep(
                                         Phase.STOP,
-                                        Recipe.On.SELF,
+                                        PhaseSpec.On.SELF,
                                         Duration.ofSeconds(9),
                                         true,
                                         Optional.of(Duration.ofSeconds(1)),

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.contract.Recipe;
+import dev.rota.contract.GateSettings;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
@@ -83,7 +83,7 @@ final class GateClock {
         if (c.gate().purpose() != GatePurpose.VERIFY) {
             return;
         }
-        Recipe.GateSettings settings = before.plan().gate();
+        GateSettings settings = before.plan().gate();
         Duration stable = before.healthCheck(node, c.gate().step()).stable(settings);
         boolean passing = c.gate().passingSince().isPresent();
         Duration took = Duration.between(c.since(), at);

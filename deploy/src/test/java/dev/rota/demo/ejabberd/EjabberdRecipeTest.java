@@ -28,7 +28,8 @@ class EjabberdRecipeTest {
 
     /** Calls a function of the common script; returns its output, followed by its exit code. */
     private String call(String... words) throws IOException, InterruptedException {
-        ProcessBuilder shell = new ProcessBuilder("sh", "-euc", recipe.scripts().get("common") + "\"$@\"", "sh");
+        ProcessBuilder shell =
+                new ProcessBuilder("sh", "-euc", recipe.execution().scripts().get("common") + "\"$@\"", "sh");
         shell.command().addAll(List.of(words));
         shell.environment().put("ROTA_STATE", state.toString());
         shell.environment().put("ROTA_SPOOL", "/srv/own");
@@ -39,7 +40,7 @@ class EjabberdRecipeTest {
 
     @Test
     void theReleasesAreInOrderAndHoldTheDemonstratedOnes() {
-        List<Version> releases = recipe.path().releases();
+        List<Version> releases = recipe.versioning().path().releases();
         assertThat(releases).isSorted().doesNotHaveDuplicates();
         int first = releases.indexOf(Version.parse(Kit.VERSIONS.get(0)));
         assertThat(releases.indexOf(Version.parse(Kit.VERSIONS.get(1)))).isEqualTo(first + 1);
@@ -71,7 +72,7 @@ class EjabberdRecipeTest {
         Recipe copy = RecipeLoader.load(Recipes.text(recipe), "ejabberd.yaml");
 
         assertThat(copy.digest()).isEqualTo(recipe.digest());
-        assertThat(copy.scripts().get("common")).contains("\nsame_release() {\n");
+        assertThat(copy.execution().scripts().get("common")).contains("\nsame_release() {\n");
     }
 
     @Test
@@ -126,10 +127,10 @@ class EjabberdRecipeTest {
                 2026-01-04 05:00:00.2+00:00 ~[info] ~Started~
                 2026-01-04 05:00:00.3+00:00 ~[warning] ~Unexpected info: {route,x}~
                 """.replace("~", colour));
-        Path common =
-                Files.writeString(state.resolve("common"), recipe.scripts().get("common"));
-        Path script =
-                Files.writeString(state.resolve("rehearsal"), recipe.scripts().get("rehearsal"));
+        Path common = Files.writeString(
+                state.resolve("common"), recipe.execution().scripts().get("common"));
+        Path script = Files.writeString(
+                state.resolve("rehearsal"), recipe.execution().scripts().get("rehearsal"));
 
         assertThat(call("env", "ROTA_COMMON=" + common, "sh", script.toString(), "errors", state.toString()))
                 .isEqualTo("Failed to route\nUnexpected info: route\n0");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ReleaseNotesTest {
     @Test
     void noReleaseOnTheWayIsWithoutNotes() {
-        List<String> path = Recipes.load(null).find("ejabberd").orElseThrow().path().releases().stream()
+        List<String> path = Recipes.load(null).find("ejabberd").orElseThrow().versioning().path().releases().stream()
                 .map(Version::toString)
                 .toList();
         List<String> targets = EjabberdProduct.targets();

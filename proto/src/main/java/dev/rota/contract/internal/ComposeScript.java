@@ -20,6 +20,6 @@ public final class ComposeScript {
     }
 
     private static String text(Recipe recipe) {
-        return recipe.scripts().getOrDefault("rota-compose", "");
+        return recipe.execution().scripts().getOrDefault("rota-compose", "");
     }
 }

@@ -10,11 +10,12 @@ import dev.rota.agent.action.release.ReleaseDirectories;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.contract.Monitoring.TestAccountCommands;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.SmokeTest;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
-import dev.rota.contract.internal.RecipeExtensions.TestAccountCommands;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,16 +60,16 @@ public final class TestAccount {
     /** Whether the recipe says that no user logs in on this node. */
     public static boolean isExempt(StepContext context) {
         return context.recipe()
-                .extensions()
+                .monitoring()
                 .testAccount()
                 .filter(commands -> !commands.appliesTo(context.values().asMap()))
                 .isPresent();
     }
 
-    private static Optional<Recipe.SmokeTest> test(Recipe recipe) {
-        return recipe.extensions()
+    private static Optional<SmokeTest> test(Recipe recipe) {
+        return recipe.monitoring()
                 .testAccount()
-                .flatMap(commands -> recipe.watching().smoke().stream()
+                .flatMap(commands -> recipe.monitoring().smoke().stream()
                         .filter(test -> test.name().equals(commands.test()))
                         .findFirst());
     }
@@ -186,7 +187,7 @@ public final class TestAccount {
 
     private SmokeRun logIn() throws ActionFailure, InterruptedException {
         StepContext context = contexts.get();
-        Recipe.SmokeTest test = test(context.recipe())
+        SmokeTest test = test(context.recipe())
                 .filter(one -> one.appliesTo(context.values().asMap()))
                 .orElseThrow(() ->
                         new ActionFailure(StepCode.UNEXPECTED_OUTPUT, "the recipe has not turned its login test on"));
@@ -217,7 +218,7 @@ public final class TestAccount {
 
     private TestAccountCommands commands() throws ActionFailure {
         Recipe recipe = contexts.get().recipe();
-        return recipe.extensions()
+        return recipe.monitoring()
                 .testAccount()
                 .orElseThrow(() -> new ActionFailure(
                         StepCode.BAD_REQUEST, "the recipe " + recipe.name() + " has no test account"));

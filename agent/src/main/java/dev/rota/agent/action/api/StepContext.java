@@ -62,7 +62,7 @@ public record StepContext(
     /** The recipe's environment variables, expanded. */
     public Map<String, String> environment() {
         Map<String, String> environment = new TreeMap<>();
-        recipe.environment().forEach((name, value) -> environment.put(name, values.text(value)));
+        recipe.execution().environment().forEach((name, value) -> environment.put(name, values.text(value)));
         replaced().ifPresent(directory -> environment.put("ROTA_REPLACED_DIR", directory.toString()));
         if (values.asMap().containsKey(CONFIGURATION_KEPT)) {
             environment.put("ROTA_CONFIGURATION_KEPT", "yes");

@@ -1,7 +1,9 @@
 package dev.rota.agent.action.api;
 
+import dev.rota.contract.ActionSpec;
 import dev.rota.contract.Condition;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
+import dev.rota.contract.Query;
 import dev.rota.contract.Substitution;
 import dev.rota.contract.Template;
 import dev.rota.contract.Work;
@@ -29,7 +31,7 @@ public final class TemplateExpander implements Substitution {
     }
 
     /** Whether an action runs with these values. */
-    public boolean applies(Recipe.Action action) {
+    public boolean applies(ActionSpec action) {
         return action.appliesTo(values);
     }
 
@@ -44,7 +46,7 @@ public final class TemplateExpander implements Substitution {
     }
 
     /** Expands a query's source, but not its pattern. */
-    public Work source(Recipe.Query query) {
+    public Work source(Query query) {
         return work(query.source());
     }
 
@@ -96,7 +98,7 @@ public final class TemplateExpander implements Substitution {
     }
 
     /** Whether any action of the phase, undo actions and conditions included, refers to the named value. */
-    public static boolean uses(Recipe.PhaseSpec phase, String name) {
+    public static boolean uses(PhaseSpec phase, String name) {
         NameCollector collector = new NameCollector();
         Stream.concat(phase.actions().stream(), phase.undo().stream()).forEach(action -> {
             collector.text(action.title());

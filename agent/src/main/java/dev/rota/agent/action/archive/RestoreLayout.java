@@ -8,8 +8,10 @@ import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.file.DiskSpace;
+import dev.rota.contract.ActionSpec;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
@@ -95,22 +97,22 @@ public record RestoreLayout(StepContext context) {
                         .anyMatch(directory::startsWith);
     }
 
-    Optional<Recipe.PhaseSpec> restorePhase() {
+    Optional<PhaseSpec> restorePhase() {
         return Optional.ofNullable(context.recipe().rollback().get(Phase.RESTORE));
     }
 
-    Stream<Recipe.Action> actions(Optional<Recipe.PhaseSpec> phase) {
+    Stream<ActionSpec> actions(Optional<PhaseSpec> phase) {
         return phase.stream().flatMap(spec -> spec.actions().stream()).filter(context.values()::applies);
     }
 
-    public List<Recipe.Action> backupActions() {
+    public List<ActionSpec> backupActions() {
         return actions(context.recipe().phase(Phase.BACKUP, false)).toList();
     }
 
     /** The paths of all archives. */
     List<Path> origins() throws IOException {
         List<Path> all = new ArrayList<>();
-        for (Recipe.Action action : backupActions()) {
+        for (ActionSpec action : backupActions()) {
             if (action.work() instanceof Work.Archive archive) {
                 all.addAll(origins(archive));
             }

@@ -7,7 +7,7 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.exec.sandbox.MountEntry;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.ActionSpec;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
@@ -132,7 +132,7 @@ public final class RoomEstimate {
 
     private List<Work.Restore> restores() {
         return layout.actions(layout.restorePhase())
-                .map(Recipe.Action::work)
+                .map(ActionSpec::work)
                 .filter(Work.Restore.class::isInstance)
                 .map(Work.Restore.class::cast)
                 .toList();
@@ -155,7 +155,11 @@ public final class RoomEstimate {
             add(to.get(), "the unpacked backup", bytes);
             // These scripts link the unpacked files into place, or copy them to another file system.
             if (origin.isPresent()
-                    && context.recipe().scripts().keySet().containsAll(Set.of("restore-lib", "replace-lib"))) {
+                    && context.recipe()
+                            .execution()
+                            .scripts()
+                            .keySet()
+                            .containsAll(Set.of("restore-lib", "replace-lib"))) {
                 addTarget(origin.get(), fileSystem(origin.get()).equals(fileSystem(to.get())) ? 0 : bytes);
             }
         }

@@ -1,6 +1,7 @@
 package dev.rota.agent.action.configuration;
 
 import dev.rota.agent.action.api.TemplateExpander;
+import dev.rota.contract.Installation;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.input.EncodedText;
@@ -29,7 +30,7 @@ public final class SecretFiles {
     /** The secrets that the files hold now. */
     public static List<String> read(Recipe recipe, TemplateExpander values) {
         List<String> secrets = new ArrayList<>();
-        for (Recipe.SecretFile file : recipe.installation().secrets()) {
+        for (Installation.SecretFile file : recipe.installation().secrets()) {
             Matcher found = Pattern.compile(values.pattern(file.pattern()), Pattern.MULTILINE)
                     .matcher(text(values.text(file.path())));
             for (int count = 0; count < MAX_PER_FILE && found.find(); count++) {

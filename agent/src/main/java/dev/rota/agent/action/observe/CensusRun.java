@@ -7,7 +7,7 @@ import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.contract.CensusQuery;
 import dev.rota.contract.Digest;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.Query;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import dev.rota.internal.census.Census;
@@ -53,7 +53,7 @@ public final class CensusRun {
 
     /** Starts the queries in parallel. */
     public CensusRun(StepContext context, ExecutorService pool) {
-        for (CensusQuery query : context.recipe().watching().census()) {
+        for (CensusQuery query : context.recipe().monitoring().census()) {
             if (query.appliesTo(context.values().asMap())) {
                 queries.put(query.title(), pool.submit(() -> bounded(read(output(query, context)))));
             }
@@ -91,7 +91,7 @@ public final class CensusRun {
     }
 
     private static String output(CensusQuery query, StepContext context) throws IOException, InterruptedException {
-        Work.Run run = (Work.Run) context.values().source(new Recipe.Query(query.command(), "", true));
+        Work.Run run = (Work.Run) context.values().source(new Query(query.command(), "", true));
         String command = context.commandLine(run).text();
         CommandLine line = context.commandLine(run);
         Optional<ComposeCall> direct = ComposeCall.of(line, context);

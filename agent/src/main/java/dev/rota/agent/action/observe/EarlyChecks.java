@@ -2,8 +2,8 @@ package dev.rota.agent.action.observe;
 
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.contract.ActionSpec;
 import dev.rota.contract.Condition;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ public final class EarlyChecks {
     /** Runs them in parallel, each once, and describes those that fail or miss the deadline. */
     public static List<String> failures(StepContext context, ExecutorService pool, Deadline deadline)
             throws InterruptedException {
-        List<Recipe.Action> actions = context.recipe().watching().doctor().stream()
+        List<ActionSpec> actions = context.recipe().monitoring().doctor().stream()
                 .filter(context.values()::applies)
                 .toList();
         List<Future<Optional<String>>> results = pool.invokeAll(actions.stream()
@@ -45,7 +45,7 @@ public final class EarlyChecks {
                 .toList();
     }
 
-    private static Optional<String> failure(Recipe.Action action, StepContext context, Deadline deadline)
+    private static Optional<String> failure(ActionSpec action, StepContext context, Deadline deadline)
             throws InterruptedException {
         ConditionEvaluator evaluator =
                 new ConditionEvaluator(context, new ProductQueries(context, deadline.remaining()));

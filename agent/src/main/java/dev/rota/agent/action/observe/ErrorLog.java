@@ -5,8 +5,8 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.RememberedValue;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.Digest;
+import dev.rota.contract.Monitoring.ErrorPattern;
 import dev.rota.contract.Text;
-import dev.rota.contract.internal.RecipeExtensions.ErrorPattern;
 import dev.rota.wire.agent.v1.LoggedError;
 import dev.rota.wire.agent.v1.SmokeResults;
 import java.io.IOException;
@@ -162,7 +162,7 @@ public final class ErrorLog {
     private boolean read(StepContext context) throws IOException {
         // The paths of a Compose service are those in its container.
         Optional<ErrorPattern> log =
-                context.recipe().extensions().errorLog().filter(any -> !context.isComposeService());
+                context.recipe().monitoring().errorLog().filter(any -> !context.isComposeService());
         Optional<Path> file = log.map(found -> context.values().text(found.file()))
                 .filter(path -> !path.isEmpty())
                 .map(Path::of);

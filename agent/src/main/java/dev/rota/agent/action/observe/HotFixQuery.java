@@ -3,7 +3,7 @@ package dev.rota.agent.action.observe;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.Query;
 import dev.rota.contract.Text;
 import dev.rota.wire.agent.v1.HotFix;
 import java.time.Duration;
@@ -42,7 +42,7 @@ public final class HotFixQuery {
 
     /** Runs the recipe's query. Returns why it failed; the last answer then stays. */
     public Optional<String> refresh(StepContext context) throws InterruptedException {
-        Optional<Recipe.Query> query = context.recipe().extensions().hotFixes();
+        Optional<Query> query = context.recipe().installation().hotFixes();
         askedAt = context.clock().instant();
         if (query.isEmpty()) {
             return Optional.empty();

@@ -42,8 +42,8 @@ public final class InstalledReleases {
         }
         Optional<String> name = packageName();
         if (name.isEmpty()) {
-            return UnpackAction.marker(
-                            Path.of(context.values().text(context.recipe().installed())))
+            return UnpackAction.marker(Path.of(context.values()
+                            .text(context.recipe().installation().installed())))
                     .orElse("");
         }
         try {

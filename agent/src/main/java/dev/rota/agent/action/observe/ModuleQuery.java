@@ -3,7 +3,7 @@ package dev.rota.agent.action.observe;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.Query;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ public final class ModuleQuery {
     public record Answer(List<Map<String, String>> modules, List<String> problems) {}
 
     /** Runs the query. Fails if the product does not respond. */
-    public static Answer ask(StepContext context, Recipe.Query list, Deadline deadline)
+    public static Answer ask(StepContext context, Query list, Deadline deadline)
             throws ActionFailure, InterruptedException {
         String text = output(context, list, deadline);
         Pattern pattern = Pattern.compile(context.values().pattern(list.pattern()), Pattern.MULTILINE);
@@ -52,7 +52,7 @@ public final class ModuleQuery {
     }
 
     /** A script's final {@code error:} line replaces the general message, in which the cause would be cut off. */
-    private static String output(StepContext context, Recipe.Query list, Deadline deadline)
+    private static String output(StepContext context, Query list, Deadline deadline)
             throws ActionFailure, InterruptedException {
         try {
             return new ProductQueries(context).answer(list, deadline, LIMIT, "the modules");

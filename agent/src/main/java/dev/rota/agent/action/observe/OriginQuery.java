@@ -7,7 +7,7 @@ import dev.rota.agent.action.packages.PackageManager;
 import dev.rota.agent.action.release.FetchedArtifact;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Publication;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.Query;
 import dev.rota.contract.StepCode;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
 import java.io.IOException;
@@ -23,16 +23,16 @@ public final class OriginQuery {
 
     private static final int MAX_VERSIONS = 500;
     private static final int MAX_TEXT = 255;
-    private static final Recipe.Query IMAGE = new Recipe.Query(
+    private static final Query IMAGE = new Query(
             Compose.command(List.of("image")), "^(?<name>[^@\\s]{1," + MAX_TEXT + "})(?<value>@\\S+|)$", true);
 
-    private static final Recipe.Query MOVING = new Recipe.Query(
+    private static final Query MOVING = new Query(
             Compose.command(List.of("moving")),
             "^moving=(?<name>[\\w.-]{1," + MAX_TEXT + "}) (?<value>[^|\\s]{1," + MAX_TEXT + "})$",
             true);
 
-    private static final Recipe.Query RUNNING =
-            new Recipe.Query(Compose.command(List.of("services")), "^(?<name>)(?<value>.+)$", true);
+    private static final Query RUNNING =
+            new Query(Compose.command(List.of("services")), "^(?<name>)(?<value>.+)$", true);
 
     private OriginQuery() {}
 

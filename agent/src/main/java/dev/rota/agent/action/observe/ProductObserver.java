@@ -78,22 +78,23 @@ public final class ProductObserver {
         List<String> problems = new ArrayList<>();
         ProductQueries product = ProductQueries.sharing(context);
         Deadline deadline = Deadline.in(LIMIT, context.clock());
-        boolean clustered = context.recipe().members().isPresent();
-        boolean replicated = withReplicas && context.recipe().replicas().isPresent();
+        boolean clustered = context.recipe().clustering().members().isPresent();
+        boolean replicated =
+                withReplicas && context.recipe().clustering().replicas().isPresent();
         long begun = System.nanoTime();
         Future<String> version = pool.submit(() -> product.version(deadline));
-        Future<List<String>> health = pool.submit(() ->
-                new ConditionEvaluator(context).allMissing(context.recipe().health(), deadline));
+        Future<List<String>> health = pool.submit(() -> new ConditionEvaluator(context)
+                .allMissing(context.recipe().monitoring().health(), deadline));
         Optional<Future<SortedSet<String>>> members =
                 clustered ? Optional.of(pool.submit(() -> product.members(deadline))) : Optional.empty();
         Optional<Future<SortedMap<String, String>>> replicas =
                 replicated ? Optional.of(pool.submit(() -> product.replicas(deadline))) : Optional.empty();
         Optional<Future<String>> master =
-                withMaster && context.recipe().master().isPresent()
+                withMaster && context.recipe().clustering().master().isPresent()
                         ? Optional.of(pool.submit(() -> product.master(deadline)))
                         : Optional.empty();
         Optional<Future<String>> shard =
-                context.recipe().availability().shard().map(query -> pool.submit(() -> product.shard(deadline)));
+                context.recipe().clustering().shard().map(query -> pool.submit(() -> product.shard(deadline)));
         Future<String> artifact = pool.submit(new InstalledReleases(context)::artifact);
         Optional<String> versionSeen = get(version, "version", problems);
         Optional<List<String>> healthSeen = get(health, "health", problems);
@@ -110,7 +111,8 @@ public final class ProductObserver {
                 text(
                         "member",
                         problems,
-                        () -> context.values().text(context.recipe().member())),
+                        () -> context.values()
+                                .text(context.recipe().clustering().member())),
                 versionSeen.orElse(""),
                 get(artifact, "artifact", problems).orElse(""),
                 Text.shorten(unhealthy, MAX_REASON),
@@ -133,7 +135,7 @@ public final class ProductObserver {
     }
 
     private String role() {
-        return context.recipe().availability().roles().isEmpty()
+        return context.recipe().clustering().roles().isEmpty()
                 ? ""
                 : Text.shorten(
                         context.values().asMap().getOrDefault(NodeRole.PARAMETER, ""), ClusterLimits.MAX_MEMBER_NAME);
@@ -141,14 +143,14 @@ public final class ProductObserver {
 
     /** Without health conditions, the product counts as healthy if its version query succeeds. */
     private String unhealthy(Optional<List<String>> health, Optional<String> version, List<String> problems) {
-        if (!context.recipe().availability().roles().isEmpty()
+        if (!context.recipe().clustering().roles().isEmpty()
                 && context.recipe().role(role()).isEmpty()) {
             return role().isEmpty() ? "the node has no role" : "the recipe has no role '" + role() + "'";
         }
         if (health.isEmpty()) {
             return "cannot check health";
         }
-        if (context.recipe().health().isEmpty() && version.isEmpty()) {
+        if (context.recipe().monitoring().health().isEmpty() && version.isEmpty()) {
             return problems.isEmpty() ? "no version" : problems.get(0);
         }
         return String.join("\n", health.get());

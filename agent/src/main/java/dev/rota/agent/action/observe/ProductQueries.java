@@ -10,7 +10,7 @@ import dev.rota.agent.action.compose.ComposeCall;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.contract.ClusterLimits;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.Query;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.Version;
@@ -68,7 +68,7 @@ public final class ProductQueries {
 
     /** The running version. Fails if the product is stopped or reports none. */
     public String version(Deadline deadline) throws ActionFailure, InterruptedException {
-        Matcher found = ask(context.recipe().detect(), deadline, "the version");
+        Matcher found = ask(context.recipe().versioning().detect(), deadline, "the version");
         if (!found.find()) {
             throw none("the version", found);
         }
@@ -80,7 +80,7 @@ public final class ProductQueries {
 
     /** The answer to {@code version.data}, or empty if the recipe has no such query. Fails unless the output has exactly one version. */
     public Optional<String> dataVersion() throws ActionFailure, InterruptedException {
-        Optional<Recipe.Query> query = context.recipe().installation().dataVersion();
+        Optional<Query> query = context.recipe().versioning().dataVersion();
         if (query.isEmpty()) {
             return Optional.empty();
         }
@@ -97,7 +97,8 @@ public final class ProductQueries {
 
     /** The members as this node's product reports them. */
     public SortedSet<String> members(Deadline deadline) throws ActionFailure, InterruptedException {
-        return names(context.recipe().members().orElseThrow(() -> noQuery("members")), deadline, "the members");
+        return names(
+                context.recipe().clustering().members().orElseThrow(() -> noQuery("members")), deadline, "the members");
     }
 
     /** The voting members that the product is configured with, dead ones included. */
@@ -106,7 +107,7 @@ public final class ProductQueries {
                 context.recipe().availability().voters().orElseThrow(() -> noQuery("voters")), deadline, "the voters");
     }
 
-    private SortedSet<String> names(Recipe.Query query, Deadline deadline, String what)
+    private SortedSet<String> names(Query query, Deadline deadline, String what)
             throws ActionFailure, InterruptedException {
         Matcher found = ask(query, deadline, what);
         SortedSet<String> members = new TreeSet<>();
@@ -122,7 +123,7 @@ public final class ProductQueries {
 
     /** The result of the replica query, by name. */
     public SortedMap<String, String> replicas(Deadline deadline) throws ActionFailure, InterruptedException {
-        Recipe.Query query = context.recipe().replicas().orElseThrow(() -> noQuery("replicas"));
+        Query query = context.recipe().clustering().replicas().orElseThrow(() -> noQuery("replicas"));
         SortedMap<String, String> replicas = new TreeMap<>();
         pairs(query, deadline, "the replicas").forEach(pair -> replicas.put(pair.getKey(), pair.getValue()));
         return replicas;
@@ -133,7 +134,7 @@ public final class ProductQueries {
      *
      * @param what the subject of the query, for messages
      */
-    public List<Map.Entry<String, String>> pairs(Recipe.Query query, Deadline deadline, String what)
+    public List<Map.Entry<String, String>> pairs(Query query, Deadline deadline, String what)
             throws ActionFailure, InterruptedException {
         Matcher found = ask(query, deadline, what);
         List<Map.Entry<String, String>> pairs = new ArrayList<>();
@@ -155,7 +156,7 @@ public final class ProductQueries {
 
     /** The leading member, as this node's product reports it. */
     public String master(Deadline deadline) throws ActionFailure, InterruptedException {
-        Recipe.Query query = context.recipe().master().orElseThrow(() -> noQuery("master"));
+        Query query = context.recipe().clustering().master().orElseThrow(() -> noQuery("master"));
         Matcher found = ask(query, deadline, "the master");
         if (!found.find()) {
             throw none("the master", found);
@@ -166,7 +167,7 @@ public final class ProductQueries {
     /** The group of replicas that this node belongs to. */
     String shard(Deadline deadline) throws ActionFailure, InterruptedException {
         Matcher found =
-                ask(context.recipe().availability().shard().orElseThrow(() -> noQuery("shard")), deadline, "the shard");
+                ask(context.recipe().clustering().shard().orElseThrow(() -> noQuery("shard")), deadline, "the shard");
         if (!found.find()) {
             throw none("the shard", found);
         }
@@ -200,14 +201,14 @@ public final class ProductQueries {
                 answer);
     }
 
-    Matcher ask(Recipe.Query query, Deadline deadline, String what) throws ActionFailure, InterruptedException {
+    Matcher ask(Query query, Deadline deadline, String what) throws ActionFailure, InterruptedException {
         Pattern pattern = Pattern.compile(context.values().pattern(query.pattern()), Pattern.MULTILINE);
         Duration limit = query.source() instanceof Work.Http ? HTTP_LIMIT : commandLimit;
         return pattern.matcher(answer(query, deadline, limit, what));
     }
 
     /** Runs a query's command or request and returns its output. Fails if there is no valid response. */
-    String answer(Recipe.Query query, Deadline deadline, Duration limit, String what)
+    String answer(Query query, Deadline deadline, Duration limit, String what)
             throws ActionFailure, InterruptedException {
         Work source = context.values().source(query);
         Duration time = deadline.remaining(limit);

@@ -2,7 +2,7 @@ package dev.rota.agent.action.observe;
 
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.contract.Recipe.SmokeTest;
+import dev.rota.contract.SmokeTest;
 import dev.rota.contract.Text;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -46,7 +46,7 @@ public record SmokeRun(List<String> tests, SortedMap<String, String> failures) {
     public static SmokeRun of(StepContext context, ExecutorService pool, boolean answers) throws InterruptedException {
         List<String> names = new ArrayList<>();
         List<Callable<Map<String, String>>> tasks = new ArrayList<>();
-        for (SmokeTest test : context.recipe().watching().smoke()) {
+        for (SmokeTest test : context.recipe().monitoring().smoke()) {
             if (test.appliesTo(context.values().asMap())) {
                 names.add(test.name());
                 tasks.add(() -> run(test, context));

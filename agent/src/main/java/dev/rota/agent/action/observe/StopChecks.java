@@ -5,9 +5,9 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.packages.PackageLocks;
 import dev.rota.agent.exec.HostBoot;
+import dev.rota.contract.ActionSpec;
 import dev.rota.contract.Condition;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import java.io.IOException;
@@ -104,7 +104,7 @@ public final class StopChecks {
     static Optional<String> notStopped(StepContext context, Deadline deadline) throws InterruptedException {
         List<Condition> proof = new ArrayList<>();
         List<Work> unproven = new ArrayList<>();
-        for (Recipe.Action action : actions(context, Phase.STOP).toList()) {
+        for (ActionSpec action : actions(context, Phase.STOP).toList()) {
             if (!(action.work() instanceof Work.Wait)) {
                 unproven.add(action.work());
             }
@@ -174,7 +174,7 @@ public final class StopChecks {
     }
 
     /** The actions of these phases that apply to the node. */
-    static Stream<Recipe.Action> actions(StepContext context, Phase... phases) {
+    static Stream<ActionSpec> actions(StepContext context, Phase... phases) {
         return Stream.of(phases)
                 .flatMap(phase -> context.recipe().phase(phase, false).stream())
                 .flatMap(phase -> phase.actions().stream())
@@ -197,7 +197,8 @@ public final class StopChecks {
                                 Optional.empty(),
                                 List.of(UNIT_NOT_ACTIVE),
                                 List.of("^(inactive|failed)$"),
-                                List.of())));
+                                List.of(),
+                                Optional.empty())));
     }
 
     /** Shows whether a reboot may have undone a stop or a drain. */

@@ -5,7 +5,7 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.contract.Compose;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.Query;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.wire.agent.v1.AddOn;
@@ -111,7 +111,7 @@ public record Survey(
             throws ActionFailure, InterruptedException {
         Deadline deadline = Deadline.in(LIMIT, context.clock());
         ProductQueries product = new ProductQueries(context, LIMIT);
-        Optional<Recipe.Query> query = context.recipe().installation().survey();
+        Optional<Query> query = context.recipe().installation().survey();
         if (!context.isComposeService()) {
             return query.isEmpty() ? List.of() : product.pairs(query.get(), deadline, "the installation");
         }

@@ -65,7 +65,8 @@ public final class LinkAction implements Action<Work.Link> {
         if (artifact.isPresent()
                 && Files.isDirectory(directory)
                 && new FetchedArtifact(artifact.get(), context).isExecutable()
-                && link.equals(Path.of(context.values().text(context.recipe().installed())))) {
+                && link.equals(Path.of(
+                        context.values().text(context.recipe().installation().installed())))) {
             Path marker = directory.resolve(UnpackAction.MARKER);
             DurableFiles.write(marker, artifact.get().sha256() + "\n");
             Files.setPosixFilePermissions(marker, FileModes.permissions(0644));

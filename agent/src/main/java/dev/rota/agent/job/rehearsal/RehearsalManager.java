@@ -4,7 +4,7 @@ import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.store.TermStore;
-import dev.rota.contract.Recipe.Rehearsal.Stage;
+import dev.rota.contract.RehearsalSpec.Stage;
 import dev.rota.contract.StepCode;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CancelRehearsal;

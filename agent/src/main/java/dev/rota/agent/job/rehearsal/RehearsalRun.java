@@ -15,8 +15,8 @@ import dev.rota.agent.secret.MessageRedactor;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.Rehearsal.Stage;
 import dev.rota.contract.Recipes;
+import dev.rota.contract.RehearsalSpec.Stage;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.yaml.ConfigException;
@@ -227,7 +227,7 @@ public final class RehearsalRun {
                 stages.upgrade(
                         inside,
                         hops,
-                        contexts.recipe().dataShared()
+                        contexts.recipe().clustering().dataShared()
                                 || contexts.recipe().phases().containsKey(Phase.JOIN));
             }
         }

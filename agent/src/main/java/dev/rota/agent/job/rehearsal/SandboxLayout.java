@@ -7,7 +7,7 @@ import dev.rota.agent.exec.sandbox.Sandbox;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.ContextFactory;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.RehearsalSpec;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,11 +36,11 @@ record SandboxLayout(Scratch scratch, ContextFactory contexts, RehearsalSettings
      * @throws IllegalArgumentException if a mount or a host is invalid
      */
     void apply(Sandbox sandbox, TemplateExpander values, Map<String, String> facts) throws IOException {
-        Recipe.Rehearsal section = contexts.recipe().rehearsal().orElseThrow();
+        RehearsalSpec section = contexts.recipe().rehearsal().orElseThrow();
         List<String> hosts =
                 new ArrayList<>(section.hosts().stream().map(values::text).toList());
         SortedMap<Path, Path> mounts = new TreeMap<>();
-        for (Recipe.Rehearsal.Mount mount : section.mounts()) {
+        for (RehearsalSpec.Mount mount : section.mounts()) {
             if (mount.appliesTo(values.asMap())) {
                 add(mounts, values.text(mount.path()), Path.of(values.text(mount.from())));
             }
@@ -58,7 +58,7 @@ record SandboxLayout(Scratch scratch, ContextFactory contexts, RehearsalSettings
                 .forEach(sandbox::host);
 
         List<String> texts = new ArrayList<>(contexts.parameters().values().values());
-        contexts.recipe().environment().values().forEach(template -> texts.add(values.text(template)));
+        contexts.recipe().execution().environment().values().forEach(template -> texts.add(values.text(template)));
         texts.add(Objects.requireNonNullElse(System.getenv("PATH"), ""));
         for (String text : texts) {
             sandbox.keepTemporary(text);

@@ -4,8 +4,9 @@ import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.schema.Schema;
 import dev.rota.agent.schema.SchemaComparison;
 import dev.rota.agent.secret.KnownSecrets;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.Rehearsal.Stage;
+import dev.rota.contract.PhaseSpec;
+import dev.rota.contract.RehearsalSpec;
+import dev.rota.contract.RehearsalSpec.Stage;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Template;
 import dev.rota.contract.Values;
@@ -32,14 +33,13 @@ final class StageSequence {
     private static final int MAX_CHANGES = 200;
 
     private final Rehearse order;
-    private final Recipe.Rehearsal section;
+    private final RehearsalSpec section;
     private final RehearsalResult.Builder result;
     private final RehearsalListener listener;
     private final Map<String, String> facts = new TreeMap<>();
     private RehearsalProgress position = RehearsalProgress.getDefaultInstance();
 
-    StageSequence(
-            Rehearse order, Recipe.Rehearsal section, RehearsalResult.Builder result, RehearsalListener listener) {
+    StageSequence(Rehearse order, RehearsalSpec section, RehearsalResult.Builder result, RehearsalListener listener) {
         this.order = order;
         this.section = section;
         this.result = result;
@@ -138,7 +138,7 @@ final class StageSequence {
         return new CompatibilityTrial.Stages() {
             @Override
             public boolean has(Stage stage) {
-                Recipe.PhaseSpec spec = section.stages().get(stage);
+                PhaseSpec spec = section.stages().get(stage);
                 return spec != null && spec.actions().stream().anyMatch(a -> a.appliesTo(hop.getValuesMap()));
             }
 

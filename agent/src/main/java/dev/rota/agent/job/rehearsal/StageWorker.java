@@ -10,9 +10,12 @@ import dev.rota.agent.exec.sandbox.IsolationProbe;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.job.StageRunner;
 import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.contract.ActionSpec;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.Rehearsal.Stage;
 import dev.rota.contract.RecipeLoader;
+import dev.rota.contract.RehearsalSpec;
+import dev.rota.contract.RehearsalSpec.Stage;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
@@ -55,7 +58,7 @@ public final class StageWorker {
 
     private final WorkerSetup setup;
     private final Recipe recipe;
-    private final Recipe.Rehearsal section;
+    private final RehearsalSpec section;
     private final RunAs user;
     private final StageRunner runner = new StageRunner();
     private final RowComparison rows = new RowComparison();
@@ -130,7 +133,7 @@ public final class StageWorker {
 
     private StepResult stage(RunStep order) throws IOException, InterruptedException {
         Stage stage = Stage.valueOf(order.getId().getPhase().toUpperCase(Locale.ROOT));
-        Recipe.PhaseSpec spec = Objects.requireNonNull(section.stages().get(stage));
+        PhaseSpec spec = Objects.requireNonNull(section.stages().get(stage));
         if (!stage.lists()) {
             return run(spec, order);
         }
@@ -158,13 +161,13 @@ public final class StageWorker {
     }
 
     /** A command's captured output is cut and mixed with its errors, so the listing goes to a file. */
-    private static Recipe.Action appendingTo(Path file, Recipe.Action action) {
+    private static ActionSpec appendingTo(Path file, ActionSpec action) {
         Work.Run run = (Work.Run) action.work();
         List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" >> \"$ROTA_LISTING\"", "schema"));
         command.addAll(run.command());
         Map<String, String> environment = new TreeMap<>(run.environment());
         environment.put("ROTA_LISTING", file.toString().replace("${", "$${"));
-        return new Recipe.Action(
+        return new ActionSpec(
                 action.title(),
                 new Work.Run(
                         command,
@@ -184,7 +187,7 @@ public final class StageWorker {
                 action.when());
     }
 
-    private StepResult run(Recipe.PhaseSpec spec, RunStep order) throws IOException, InterruptedException {
+    private StepResult run(PhaseSpec spec, RunStep order) throws IOException, InterruptedException {
         Path job = setup.directory().resolve("jobs").resolve(UUID.randomUUID().toString());
         return runner.run(
                 spec,

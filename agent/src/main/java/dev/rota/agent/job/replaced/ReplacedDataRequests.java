@@ -62,7 +62,7 @@ public final class ReplacedDataRequests {
 
     private List<String> merge(Optional<Path> found) throws ActionFailure, IOException, InterruptedException {
         Work.Run command = contexts.recipe()
-                .extensions()
+                .installation()
                 .merge()
                 .orElseThrow(() -> new ActionFailure(
                         StepCode.BAD_REQUEST, "the recipe " + contexts.recipe().name() + " on this node cannot merge"));

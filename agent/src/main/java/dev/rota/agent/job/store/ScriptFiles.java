@@ -28,7 +28,8 @@ public final class ScriptFiles {
     /** The path of each script, by template value name. */
     public static Map<String, String> values(Recipe recipe, DataLayout places) {
         Map<String, String> values = new TreeMap<>();
-        recipe.scripts()
+        recipe.execution()
+                .scripts()
                 .keySet()
                 .forEach(name -> values.put(
                         Values.script(name),
@@ -66,10 +67,10 @@ public final class ScriptFiles {
     }
 
     public static void write(Recipe recipe, Path own) throws IOException {
-        if (!recipe.scripts().isEmpty()) {
+        if (!recipe.execution().scripts().isEmpty()) {
             DurableFiles.directories(own, DIRECTORY);
         }
-        for (Map.Entry<String, String> script : recipe.scripts().entrySet()) {
+        for (Map.Entry<String, String> script : recipe.execution().scripts().entrySet()) {
             writeFile(own.resolve(script.getKey()), script.getValue());
         }
     }

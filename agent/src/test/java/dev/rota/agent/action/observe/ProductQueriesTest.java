@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rota.agent.action.Bench;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.contract.Condition;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.Query;
 import dev.rota.contract.Work;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,15 +66,15 @@ class ProductQueriesTest {
                 Optional.empty(),
                 List.of(0),
                 List.of(),
-                List.of("299999"));
+                List.of("299999"),
+                Optional.empty());
         assertThat(bench.ask(new Condition.CommandAnswers(run)).holds()).isFalse();
     }
 
     @Test
     void theCauseOfAFailedListIsNotCutOff() {
         String cause = "the mirror failed" + ", and more".repeat(40);
-        Recipe.Query list =
-                new Recipe.Query(Bench.run("sh", "-c", "echo error: " + cause + "; exit 1"), "(?<name>.+)", true);
+        Query list = new Query(Bench.run("sh", "-c", "echo error: " + cause + "; exit 1"), "(?<name>.+)", true);
         assertThatThrownBy(() -> ModuleQuery.ask(bench.context, list, bench.deadline()))
                 .hasMessage(cause);
     }

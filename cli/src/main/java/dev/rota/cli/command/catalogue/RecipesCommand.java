@@ -5,6 +5,7 @@ import dev.rota.cli.command.base.Subcommand;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.catalogue.RecipesView;
+import dev.rota.contract.Parameter;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RecipeLint;
@@ -41,7 +42,8 @@ public final class RecipesCommand extends CommandGroup {
                 paramLabel = "DIR",
                 description =
                         "Also load the recipes in this directory. They replace built-in recipes of the same name.")
-        @Nullable Path path;
+        @Nullable
+        Path path;
 
         Recipes load() {
             if (path != null && !Files.isDirectory(path)) {
@@ -195,7 +197,7 @@ public final class RecipesCommand extends CommandGroup {
                         recipe.phases().keySet().stream().map(Phase::label).toList())
                 .addAllRequiredParameters(recipe.parameters().values().stream()
                         .filter(parameter -> parameter.defaultValue().isEmpty())
-                        .map(Recipe.Parameter::name)
+                        .map(Parameter::name)
                         .toList())
                 .build();
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes;
 
+import dev.rota.contract.NoteRules;
 import dev.rota.contract.Recipe;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +26,7 @@ public record RecipePhrases(
 
     /** The general rules and those of a recipe. */
     public static RecipePhrases of(Recipe recipe) {
-        Recipe.Notes notes = recipe.notes();
+        NoteRules notes = recipe.notes();
         TreeSet<String> names = new TreeSet<>(notes.names());
         names.add(recipe.name());
         return new RecipePhrases(names, notes.bans(), notes.permissions(), notes.schemaChangesNeedPermission());

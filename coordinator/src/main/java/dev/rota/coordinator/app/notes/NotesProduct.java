@@ -51,18 +51,20 @@ final class NotesProduct {
 
         @Override
         public boolean clustered() {
-            return recipe.clustered();
+            return recipe.clustering().clustered();
         }
 
         @Override
         public boolean softWhenSilent(Version from, Version to, boolean stops) {
-            return recipe.procedure().soft(Change.of(from, to, recipe.seriesParts()), stops);
+            return recipe.upgrades()
+                    .procedure()
+                    .soft(Change.of(from, to, recipe.versioning().seriesParts()), stops);
         }
 
         /** Releases that the notes name as consecutive are one step. For other releases, the recipe decides. */
         @Override
         public Optional<String> skips(Version from, Version to, SortedSet<Version> known) {
-            if (recipe.path().kind() != PathRule.Kind.CONSECUTIVE_FOR_SOFT) {
+            if (recipe.versioning().path().kind() != PathRule.Kind.CONSECUTIVE_FOR_SOFT) {
                 return Optional.empty();
             }
             List<Version> named = between(from, to, known);
@@ -77,10 +79,11 @@ final class NotesProduct {
 
         private List<Version> recipeSkips(Version from, Version to) {
             List<Version> skipped =
-                    between(from, to, new TreeSet<>(recipe.path().releases()));
-            boolean series = recipe.path().by() == PathRule.By.SERIES;
+                    between(from, to, new TreeSet<>(recipe.versioning().path().releases()));
+            boolean series = recipe.versioning().path().by() == PathRule.By.SERIES;
             return skipped.stream()
-                    .filter(v -> !series || !v.sameSeries(from, recipe.seriesParts()))
+                    .filter(v ->
+                            !series || !v.sameSeries(from, recipe.versioning().seriesParts()))
                     .toList();
         }
 

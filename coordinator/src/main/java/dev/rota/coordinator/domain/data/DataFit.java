@@ -30,7 +30,7 @@ public record DataFit(Recipe recipe) {
 
     /** Whether the nodes use one store. */
     public boolean sharesData() {
-        return recipe.dataShared() || migratesOnce() || hasHolder();
+        return recipe.clustering().dataShared() || migratesOnce() || hasHolder();
     }
 
     /** Whether the recipe's migration runs on one node for all. */
@@ -46,7 +46,8 @@ public record DataFit(Recipe recipe) {
 
     /** Whether only one node backs up the shared store. The text of a record contains all its templates. */
     public boolean hasHolder() {
-        return (recipe.phases().get(Phase.BACKUP) + " " + recipe.environment()).contains(Values.BACKUP_SHARED);
+        return (recipe.phases().get(Phase.BACKUP) + " " + recipe.execution().environment())
+                .contains(Values.BACKUP_SHARED);
     }
 
     /** The state of the store that a node's migration changes. */
@@ -86,9 +87,9 @@ public record DataFit(Recipe recipe) {
     /** Whether the recipe lets two releases run together. */
     public boolean mixes(Version one, Version other) {
         return one.equals(other)
-                || (one.sameSeries(other, recipe.seriesParts())
-                        ? recipe.procedure().softUpdate()
-                        : recipe.procedure().softUpgrade());
+                || (one.sameSeries(other, recipe.versioning().seriesParts())
+                        ? recipe.upgrades().procedure().softUpdate()
+                        : recipe.upgrades().procedure().softUpgrade());
     }
 
     /**

@@ -331,8 +331,9 @@ public final class DataReconciler {
                 .orElseGet(() -> fit.mixes(old, format));
         boolean usable = old.compareTo(format) >= 0
                 || recipe.downgradeAllowed(old, format)
-                || (old.sameSeries(format, recipe.seriesParts())
-                        && recipe.path()
+                || (old.sameSeries(format, recipe.versioning().seriesParts())
+                        && recipe.versioning()
+                                .path()
                                 .migrations()
                                 .flatMap(MigrationChain::withinSeries)
                                 .isPresent())
@@ -341,7 +342,7 @@ public final class DataReconciler {
                                 || (recipe.phases().containsKey(Phase.JOIN)
                                         && !fit.migrates()
                                         && s.contradiction().isEmpty())
-                                || (recipe.availability().rollbackWhileMixed() && oldest.compareTo(format) < 0)));
+                                || (recipe.downgrade().whileMixed() && oldest.compareTo(format) < 0)));
         return usable ? s.at(format) : s.at(format).withFloor(format);
     }
 

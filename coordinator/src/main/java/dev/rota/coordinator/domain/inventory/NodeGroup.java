@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
+import dev.rota.contract.Availability;
 import dev.rota.contract.Recipe;
 import java.util.Collection;
 import java.util.Collections;
@@ -34,13 +35,13 @@ public record NodeGroup(GroupId id, Set<String> nodes, int absent, int maxUnavai
             boolean quorum, boolean votersListed, boolean okToStop, boolean membersCompared, boolean replicasCompared) {
         /** The checks of a recipe, or of one of its roles. */
         public static Checks of(Recipe recipe) {
-            Recipe.Availability needs = recipe.availability();
+            Availability needs = recipe.availability();
             return new Checks(
                     needs.quorum(),
                     needs.quorum() && needs.voters().isPresent(),
                     !needs.okToStop().isEmpty(),
-                    recipe.members().isPresent(),
-                    recipe.replicas().isPresent());
+                    recipe.clustering().members().isPresent(),
+                    recipe.clustering().replicas().isPresent());
         }
     }
 

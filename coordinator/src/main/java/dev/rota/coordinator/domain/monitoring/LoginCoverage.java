@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.monitoring;
 
+import dev.rota.contract.Monitoring.TestAccountCommands;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.internal.RecipeExtensions.TestAccountCommands;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
@@ -34,7 +34,7 @@ public final class LoginCoverage {
 
     private static Optional<String> sentence(
             Recipe recipe, Collection<NodeObservation> nodes, BiPredicate<String, SmokeReport> lacks) {
-        Optional<String> test = recipe.extensions().testAccount().map(TestAccountCommands::test);
+        Optional<String> test = recipe.monitoring().testAccount().map(TestAccountCommands::test);
         List<String> without = nodes.stream()
                 .filter(o -> test.isPresent()
                         && o.smoke()

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.plan;
 
+import dev.rota.contract.GateSettings;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
 import java.util.Optional;
@@ -122,8 +123,8 @@ public sealed interface Operation
     }
 
     /** The default health gate, unless it reloads modules. */
-    default Recipe.GateSettings gate(Recipe recipe) {
-        return recipe.gate();
+    default GateSettings gate(Recipe recipe) {
+        return recipe.monitoring().gate();
     }
 
     /** The id of the rollout that it reverts. */

@@ -1,10 +1,11 @@
 package dev.rota.coordinator.domain.plan;
 
 import dev.rota.contract.Activation;
+import dev.rota.contract.GateSettings;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
+import dev.rota.contract.PhaseSpec.On;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.GateSettings;
-import dev.rota.contract.Recipe.On;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.KeyedList;
 import dev.rota.coordinator.domain.Mode;
@@ -108,7 +109,7 @@ public record Plan(
     }
 
     /** The recipe's definition of a phase in this operation. */
-    public Optional<Recipe.PhaseSpec> phase(Recipe recipe, Phase phase, boolean back) {
+    public Optional<PhaseSpec> phase(Recipe recipe, Phase phase, boolean back) {
         return reload().isPresent()
                 ? recipe.modules().flatMap(m -> m.phase(phase, back))
                 : recipe.phase(phase, back, reconfiguration().map(Reconfiguration::strongest));

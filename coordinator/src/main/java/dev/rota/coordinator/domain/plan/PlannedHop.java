@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.UpgradeRules.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.HopFailure;

@@ -1,6 +1,8 @@
 package dev.rota.coordinator.domain.plan;
 
 import dev.rota.contract.Activation;
+import dev.rota.contract.GateSettings;
+import dev.rota.contract.ModuleSpec;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.Mode;
@@ -49,8 +51,8 @@ public record Reconfiguration(SortedMap<String, Change> nodes, boolean restart, 
     }
 
     @Override
-    public Recipe.GateSettings gate(Recipe recipe) {
-        return keepsNodesInService() ? Recipe.Modules.GATE : recipe.gate();
+    public GateSettings gate(Recipe recipe) {
+        return keepsNodesInService() ? ModuleSpec.GATE : recipe.monitoring().gate();
     }
 
     /** Why no node's turn can be rolled back. */

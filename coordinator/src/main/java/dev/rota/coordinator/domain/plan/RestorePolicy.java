@@ -1,6 +1,7 @@
 package dev.rota.coordinator.domain.plan;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
@@ -20,13 +21,13 @@ public enum RestorePolicy {
     DISCARD;
 
     /** Whether a phase names the directory for replaced data. The text of a record contains all its templates. */
-    public static boolean keepsReplacedData(Recipe.PhaseSpec phase) {
+    public static boolean keepsReplacedData(PhaseSpec phase) {
         return phase.toString().contains("${" + Values.REPLACED_DIR + "}");
     }
 
     /** What the recipe allows. */
     public static RestorePolicy of(Recipe recipe) {
-        Recipe.PhaseSpec restore = recipe.rollback().get(Phase.RESTORE);
+        PhaseSpec restore = recipe.rollback().get(Phase.RESTORE);
         if (restore == null) {
             return UNGUARDED;
         }

@@ -55,7 +55,7 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
 
     /** A stopped node must not start beside releases for which the recipe demands a full stop, unless a soft upgrade was cleared. */
     Optional<Refused> cannotMix(String node, Version release, Stream<Version> running) {
-        return running.filter(other -> recipe.clustered() && !new DataFit(recipe).mixes(release, other))
+        return running.filter(other -> recipe.clustering().clustered() && !new DataFit(recipe).mixes(release, other))
                 .filter(other -> data.target()
                         .filter(t -> t.soft() && List.of(release, other).contains(t.version()))
                         .isEmpty())
@@ -96,7 +96,9 @@ public record DataAdvice(String cluster, List<String> nodes, Recipe recipe, Clus
         // A newer release counts only if Rota left it there, in a downgrade.
         boolean recorded = release.equals(data.installed().get(node));
         return data.target()
-                .filter(t -> !t.soft() && recipe.clustered() && !t.version().equals(release))
+                .filter(t -> !t.soft()
+                        && recipe.clustering().clustered()
+                        && !t.version().equals(release))
                 .flatMap(t -> nodes.stream()
                         .filter(other -> !other.equals(node))
                         .flatMap(other -> Optional.ofNullable(data.installed().get(other)).stream())

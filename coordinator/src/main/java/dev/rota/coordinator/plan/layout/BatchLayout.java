@@ -2,10 +2,10 @@ package dev.rota.coordinator.plan.layout;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
+import dev.rota.contract.PhaseSpec.On;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.FullStop;
-import dev.rota.contract.Recipe.On;
-import dev.rota.contract.Recipe.PhaseSpec;
+import dev.rota.contract.UpgradeRules.FullStop;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.plan.Patch;
@@ -253,7 +253,7 @@ public final class BatchLayout {
     /** The strategy of a full stop of that many nodes. */
     public static FullStop strategy(Recipe recipe, int nodes) {
         boolean canShrink = joins(recipe) && nodes > 1;
-        return recipe.fullStop() == FullStop.SHRINK && canShrink ? FullStop.SHRINK : FullStop.STOP_ALL;
+        return recipe.upgrades().fullStop() == FullStop.SHRINK && canShrink ? FullStop.SHRINK : FullStop.STOP_ALL;
     }
 
     private boolean runs(Phase phase) {

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan.layout;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
@@ -23,7 +23,7 @@ public final class CopyLayout {
     private CopyLayout() {}
 
     private static PlannedStep step(Phase phase, Duration within, Duration estimate) {
-        return new PlannedStep(phase, Recipe.On.SELF, within, true, Optional.of(estimate), false);
+        return new PlannedStep(phase, PhaseSpec.On.SELF, within, true, Optional.of(estimate), false);
     }
 
     /** The nodes whose backups are worth a copy. A recovery must not depend on a repository, and a restart changes no data. */

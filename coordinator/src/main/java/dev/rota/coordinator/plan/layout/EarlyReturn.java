@@ -1,8 +1,9 @@
 package dev.rota.coordinator.plan.layout;
 
+import dev.rota.contract.GateSettings;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
@@ -52,11 +53,12 @@ public final class EarlyReturn {
         if (options.watchDrained() || !stops || !(drains || joins)) {
             return batches;
         }
-        EarlyReturn layout = new EarlyReturn(batches, options.gate().applyTo(recipe.gate()));
+        EarlyReturn layout = new EarlyReturn(
+                batches, options.gate().applyTo(recipe.monitoring().gate()));
         if (selfContained) {
             layout.undrainFirstAlone();
         }
-        layout.shortenGates(tested && recipe.extensions().testsDrained());
+        layout.shortenGates(tested && recipe.monitoring().testsDrained());
         layout.addWatches();
         return List.copyOf(layout.batches);
     }
@@ -73,7 +75,7 @@ public final class EarlyReturn {
 
     private static PlannedStep keptClosed(PlannedStep step) {
         return step.phase() == Phase.VERIFY
-                ? new PlannedStep(Phase.VERIFY, Recipe.On.SELF, Duration.ZERO, false, step.estimate(), step.back())
+                ? new PlannedStep(Phase.VERIFY, PhaseSpec.On.SELF, Duration.ZERO, false, step.estimate(), step.back())
                 : step;
     }
 
@@ -143,7 +145,7 @@ public final class EarlyReturn {
     private Batch watch(List<String> nodes) {
         PlannedStep step = new PlannedStep(
                 Phase.VERIFY,
-                Recipe.On.SELF,
+                PhaseSpec.On.SELF,
                 Duration.ZERO,
                 false,
                 Optional.of(gate.stable()),

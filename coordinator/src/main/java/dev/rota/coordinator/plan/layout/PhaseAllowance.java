@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.layout;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.PhaseSpec;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.plan.ComposeProject;

@@ -2,7 +2,7 @@ package dev.rota.coordinator.plan.layout;
 
 import com.google.common.collect.Iterables;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe.On;
+import dev.rota.contract.PhaseSpec.On;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.plan.Plan;

@@ -1,8 +1,9 @@
 package dev.rota.coordinator.plan.maintenance;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.UpgradeRules;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -26,7 +27,7 @@ public final class BackupPlanner {
     private BackupPlanner() {}
 
     public static PlanResult plan(PlanInputs in, PlanRequest request) {
-        Recipe.PhaseSpec spec = in.recipe().phases().get(Phase.BACKUP);
+        PhaseSpec spec = in.recipe().phases().get(Phase.BACKUP);
         if (spec == null) {
             return new Refused(
                     RefusalCode.RECIPE_UNFIT, "the recipe " + in.recipe().name() + " has no phase backup");
@@ -51,7 +52,7 @@ public final class BackupPlanner {
     }
 
     private static PlanResult whileServing(
-            PlanInputs in, PlanRequest request, Recipe.PhaseSpec spec, List<String> running, SameVersionPlan staying) {
+            PlanInputs in, PlanRequest request, PhaseSpec spec, List<String> running, SameVersionPlan staying) {
         Optional<Duration> estimate =
                 Optional.ofNullable(in.measured().get(Phase.BACKUP)).or(spec::estimate);
         List<Plan.PlannedStep> steps =
@@ -65,7 +66,7 @@ public final class BackupPlanner {
                 staying.version(),
                 0,
                 Mode.SOFT,
-                Recipe.FullStop.STOP_ALL,
+                UpgradeRules.FullStop.STOP_ALL,
                 List.of(new Reason(Reason.Code.BACKUP, "the nodes are backed up while they serve", true)),
                 List.of(),
                 false,

@@ -1,8 +1,9 @@
 package dev.rota.coordinator.plan.maintenance;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.UpgradeRules;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -29,7 +30,7 @@ public final class FinalizePlanner {
         if (refused.isPresent()) {
             return refused.get();
         }
-        Recipe.PhaseSpec spec = in.recipe().phases().get(Phase.FINALIZE);
+        PhaseSpec spec = in.recipe().phases().get(Phase.FINALIZE);
         if (spec == null) {
             return new Refused(
                     RefusalCode.NOT_FINALIZABLE, "recipe " + in.recipe().name() + " no longer has a finalize phase");
@@ -42,7 +43,7 @@ public final class FinalizePlanner {
                 upgraded.to(),
                 0,
                 Mode.SOFT,
-                Recipe.FullStop.STOP_ALL,
+                UpgradeRules.FullStop.STOP_ALL,
                 List.of(new Reason(
                         Reason.Code.FINALIZE, "no node leaves service to finalize rollout " + rollout, true)),
                 List.of(),

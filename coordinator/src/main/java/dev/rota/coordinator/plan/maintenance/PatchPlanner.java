@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.maintenance;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.PhaseSpec;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import dev.rota.contract.Parameter;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
@@ -63,7 +64,7 @@ record ProductPackages(PlanInputs in) {
 
     private Optional<String> packageName() {
         return Optional.ofNullable(in.recipe().parameters().get("package"))
-                .flatMap(Recipe.Parameter::defaultValue)
+                .flatMap(Parameter::defaultValue)
                 .filter(name -> !name.isEmpty());
     }
 

@@ -2,7 +2,7 @@ package dev.rota.coordinator.plan.maintenance;
 
 import dev.rota.contract.Activation;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reconfiguration;
@@ -79,7 +79,7 @@ record ReconfigurationLayout(Reconfiguration change, Estimates estimates) {
     }
 
     private Plan.PlannedStep step(Activation activation, Phase phase) {
-        Recipe.PhaseSpec spec =
+        PhaseSpec spec =
                 estimates.recipe().phase(phase, false, Optional.of(activation)).orElseThrow();
         Estimates own =
                 new Estimates(estimates.recipe().with(Map.of(phase, spec)), estimates.measured(), estimates.gate());

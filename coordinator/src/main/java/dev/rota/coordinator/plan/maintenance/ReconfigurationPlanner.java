@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan.maintenance;
 import dev.rota.contract.Activation;
 import dev.rota.contract.Configuration;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
@@ -54,7 +55,7 @@ public final class ReconfigurationPlanner {
 
     /** A node that is down can neither be backed up nor leave. It is started as the member that it still is. */
     private static Recipe asMember(Recipe recipe) {
-        Map<Phase, Recipe.PhaseSpec> phases = new EnumMap<>(recipe.phases());
+        Map<Phase, PhaseSpec> phases = new EnumMap<>(recipe.phases());
         phases.keySet().removeAll(Set.of(Phase.BACKUP, Phase.LEAVE, Phase.JOIN));
         return recipe.with(phases);
     }
@@ -91,7 +92,9 @@ public final class ReconfigurationPlanner {
                             + " must restart first and keep its role; include it, and use --mode soft");
         }
         if (stops && !needed.containsValue(Activation.MASTER_FIRST)) {
-            (in.recipe().clustered() ? seen : needed).keySet().forEach(node -> needed.put(node, Activation.RESTART));
+            (in.recipe().clustering().clustered() ? seen : needed)
+                    .keySet()
+                    .forEach(node -> needed.put(node, Activation.RESTART));
         }
         SortedMap<String, Reconfiguration.Change> nodes = new TreeMap<>();
         needed.forEach((node, activation) -> {

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import dev.rota.contract.GateSettings;
+import dev.rota.contract.ModuleSpec;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.GateSettings;
-import dev.rota.contract.Recipe.On;
-import dev.rota.contract.Recipe.PhaseSpec;
+import dev.rota.contract.PhaseSpec;
+import dev.rota.contract.PhaseSpec.On;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
@@ -19,7 +19,7 @@ import java.util.Optional;
  *
  * @param measured how long the phases took before, in rollouts of this kind
  */
-record ReloadLayout(Recipe.Modules modules, Map<Phase, Duration> measured, GateSettings gate) {
+record ReloadLayout(ModuleSpec modules, Map<Phase, Duration> measured, GateSettings gate) {
     private static final List<Phase> PREPARE = List.of(Phase.STAGE, Phase.CHECK);
     private static final List<Phase> TURN = List.of(Phase.INSTALL, Phase.RELOAD, Phase.VERIFY);
 

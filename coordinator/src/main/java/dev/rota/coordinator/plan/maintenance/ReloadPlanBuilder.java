@@ -1,9 +1,9 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.FullStop;
-import dev.rota.contract.Recipe.GateSettings;
+import dev.rota.contract.GateSettings;
+import dev.rota.contract.ModuleSpec;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.UpgradeRules.FullStop;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
@@ -42,8 +42,7 @@ final class ReloadPlanBuilder {
     private final ReloadLayout layout;
 
     /** {@code seen} holds the agents' module lists, by node. */
-    ReloadPlanBuilder(
-            PlanInputs in, PlanRequest request, Recipe.Modules modules, SortedMap<String, ObservedModules> seen) {
+    ReloadPlanBuilder(PlanInputs in, PlanRequest request, ModuleSpec modules, SortedMap<String, ObservedModules> seen) {
         this.in = in;
         this.request = request;
         this.seen = seen;

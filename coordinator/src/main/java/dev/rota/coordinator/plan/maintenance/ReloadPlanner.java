@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan.maintenance;
 
+import dev.rota.contract.ModuleSpec;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
@@ -36,10 +36,10 @@ public final class ReloadPlanner {
     private final PlanRequest request;
     private final Inventory.Cluster cluster;
     private final Choice choice;
-    private final Recipe.Modules modules;
+    private final ModuleSpec modules;
     private final ReloadPlanBuilder loading;
 
-    private ReloadPlanner(PlanInputs in, PlanRequest request, Choice choice, Recipe.Modules modules) {
+    private ReloadPlanner(PlanInputs in, PlanRequest request, Choice choice, ModuleSpec modules) {
         this.in = in;
         this.request = request;
         this.cluster = in.cluster();

@@ -1,11 +1,11 @@
 package dev.rota.coordinator.plan.maintenance;
 
 import dev.rota.contract.Activation;
+import dev.rota.contract.GateSettings;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.FullStop;
-import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.UpgradeRules.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
@@ -195,7 +195,7 @@ public final class RestartPlanner {
     private boolean alreadyDown() {
         return patching.isEmpty()
                 && nodes.stream().map(Inventory.Node::name).allMatch(in.stopped()::contains)
-                && (!recipe.clustered()
+                && (!recipe.clustering().clustered()
                         || (in.absent().isEmpty()
                                 && nodes.size() == in.cluster().nodes().size()));
     }
@@ -211,7 +211,7 @@ public final class RestartPlanner {
     /** Refuses a soft restart that violates the bounds or would cause an outage. The operator must accept an outage explicitly. */
     private Optional<Refused> outage() {
         boolean stopsNone = operation instanceof Reconfiguration change
-                && recipe.clustered()
+                && recipe.clustering().clustered()
                 && in.observations().values().stream().anyMatch(NodeObservation::healthy)
                 && change.nodes().entrySet().stream()
                         .allMatch(e -> e.getValue().activation() == Activation.RELOAD
@@ -219,7 +219,7 @@ public final class RestartPlanner {
         if (stopsNone || !ModeDecision.notClustered(in, request).decided()) {
             return bounds.refused(in.cluster().nodes().size());
         }
-        String why = in.recipe().clustered()
+        String why = in.recipe().clustering().clustered()
                 ? "fewer than two nodes of " + in.cluster().name() + " serve"
                 : in.recipe().name() + " does not run as a cluster";
         return Optional.of(new Refused(

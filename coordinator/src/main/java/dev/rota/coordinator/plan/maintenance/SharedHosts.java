@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.maintenance;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.PhaseSpec;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.inventory.HostTurn;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -82,7 +82,7 @@ public final class SharedHosts {
                                     + " is not seen serving; repair it" + exclude));
                 } else if (in.recipe().phases().values().stream()
                         .anyMatch(p -> p.phase() == Phase.LEAVE
-                                || (p.on() == Recipe.On.PEER && Neighbour.PHASES.contains(p.phase())))) {
+                                || (p.on() == PhaseSpec.On.PEER && Neighbour.PHASES.contains(p.phase())))) {
                     return Optional.of(new Refused(
                             RefusalCode.RECIPE_UNFIT,
                             shares + ", and its turn needs its peers; patch the host with 'rota patch "

@@ -60,7 +60,8 @@ public record ModeDecision(Mode mode, List<Reason> reasons, boolean keepsData) {
         }
         boolean stops = notes.stops() && !review.cleared();
         Reason procedure = procedure(in, hop, target, notes, stops);
-        boolean soft = softlyReleased(target) || in.recipe().procedure().soft(hop.change(), stops);
+        boolean soft =
+                softlyReleased(target) || in.recipe().upgrades().procedure().soft(hop.change(), stops);
         Optional<Reason> unmixable = SchemaHazards.listed(in, hop, notes, sql, true);
         if (soft && unmixable.isPresent()) {
             looked.set(looked.size() - 1, unmixable.get());
@@ -82,7 +83,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons, boolean keepsData) {
                     true);
         }
         boolean allowed = notes.verdict().outcome() == Outcome.SOFT;
-        if (in.recipe().procedure().soft(hop.change(), stops)) {
+        if (in.recipe().upgrades().procedure().soft(hop.change(), stops)) {
             return new Reason(
                     Code.PROCEDURE_DEFAULT,
                     allowed
@@ -115,7 +116,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons, boolean keepsData) {
     /** Nodes that are already stopped can take their turns while a single node serves. */
     public static Reason notClustered(PlanInputs in, PlanRequest request) {
         Reason general = notClustered(in);
-        boolean onlyStopped = in.recipe().clustered()
+        boolean onlyStopped = in.recipe().clustering().clustered()
                 && in.observations().values().stream().anyMatch(NodeObservation::healthy)
                 && in.selected(request.options().selection()).stream()
                         .map(Inventory.Node::name)
@@ -124,7 +125,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons, boolean keepsData) {
     }
 
     public static Reason notClustered(PlanInputs in) {
-        if (!in.recipe().clustered()) {
+        if (!in.recipe().clustering().clustered()) {
             return new Reason(Code.NOT_CLUSTERED, in.recipe().name() + " does not run as a cluster", true);
         }
         long serving = in.cluster().nodes().stream()
@@ -138,7 +139,7 @@ public record ModeDecision(Mode mode, List<Reason> reasons, boolean keepsData) {
     }
 
     private static Reason pathSkips(PlanInputs in, Hop hop, Release target) {
-        PathRule rule = in.recipe().path();
+        PathRule rule = in.recipe().versioning().path();
         if (rule.kind() == PathRule.Kind.EVERY_RELEASE && !hop.skipped().isEmpty()) {
             return new Reason(
                     Code.PATH_SKIPS,
@@ -197,8 +198,8 @@ public record ModeDecision(Mode mode, List<Reason> reasons, boolean keepsData) {
     }
 
     private static String follows(PlanInputs in, Hop hop) {
-        int parts = in.recipe().seriesParts();
-        if (in.recipe().path().by() == By.SERIES && hop.from().sameSeries(hop.to(), parts)) {
+        int parts = in.recipe().versioning().seriesParts();
+        if (in.recipe().versioning().path().by() == By.SERIES && hop.from().sameSeries(hop.to(), parts)) {
             return hop.from() + " and " + hop.to() + " are both in series "
                     + hop.to().series(parts);
         }

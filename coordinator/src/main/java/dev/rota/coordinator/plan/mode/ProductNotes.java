@@ -146,7 +146,9 @@ public final class ProductNotes {
                 .filter(hop -> expected && !hop.to().text().endsWith("+"))
                 .max(Comparator.comparing(hop -> hop.to().high()))
                 .filter(last -> last.to().high().compareTo(target) < 0
-                        && !last.to().high().sameSeries(target, recipe.seriesParts())
+                        && !last.to()
+                                .high()
+                                .sameSeries(target, recipe.versioning().seriesParts())
                         && lacksNotes(recipe, releases, target))
                 .map(last -> "the release notes end at " + last.to().low() + " (" + last.file() + "), before " + target
                         + "; if the vendor has moved them, run 'rota releases import " + recipe.name()

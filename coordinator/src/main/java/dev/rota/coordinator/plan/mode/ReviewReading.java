@@ -109,8 +109,8 @@ public record ReviewReading(
 
     /** Whether a stop step in the notes turns the product's soft procedure into a full stop. */
     static boolean stopStepsDecide(Recipe recipe, Hop hop) {
-        return recipe.procedure().soft(hop.change(), false)
-                && !recipe.procedure().soft(hop.change(), true);
+        return recipe.upgrades().procedure().soft(hop.change(), false)
+                && !recipe.upgrades().procedure().soft(hop.change(), true);
     }
 
     private static List<NotesVerdict.Reason> objections(Recipe recipe, Hop hop, NotesReading reading) {

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan.mode;
 
-import dev.rota.contract.Recipe.Hazard;
+import dev.rota.contract.UpgradeRules.Hazard;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.Reason.Code;
@@ -33,7 +33,7 @@ public final class SchemaHazards {
     static Optional<Reason> listed(PlanInputs in, Hop hop, HopNotes notes, SqlSchedule sql, boolean keepsData) {
         SortedMap<String, String> facts = new TreeMap<>(notes.assumed());
         facts.put(FactValues.APPLY_SQL, sql.complete() ? "yes" : "no");
-        return all(in.recipe().hazards(), hop.from(), hop.to(), facts)
+        return all(in.recipe().upgrades().hazards(), hop.from(), hop.to(), facts)
                 .filter(h -> h.keepsData() == keepsData)
                 .findFirst()
                 .map(h -> new Reason(

@@ -25,7 +25,7 @@ final class HopRules {
 
     HopRules(Recipe recipe, KnownReleases known) {
         this.recipe = recipe;
-        this.rule = recipe.path();
+        this.rule = recipe.versioning().path();
         this.known = known;
     }
 
@@ -101,7 +101,7 @@ final class HopRules {
             if (migrations.isEmpty()) {
                 return unknown(at, stop);
             }
-            Change change = Change.of(at, stop, recipe.seriesParts());
+            Change change = Change.of(at, stop, recipe.versioning().seriesParts());
             hops.add(new Hop(at, stop, change, known.skipped(at, stop), migrations.get()));
             at = stop;
         }
@@ -141,8 +141,8 @@ final class HopRules {
             return Optional.of(List.of());
         }
         MigrationChain chain = rule.migrations().get();
-        Optional<Version> start = chain.point(from, recipe.seriesParts());
-        Optional<Version> end = chain.point(to, recipe.seriesParts());
+        Optional<Version> start = chain.point(from, recipe.versioning().seriesParts());
+        Optional<Version> end = chain.point(to, recipe.versioning().seriesParts());
         if (start.isEmpty() || end.isEmpty()) {
             return Optional.empty();
         }
@@ -156,7 +156,7 @@ final class HopRules {
     }
 
     private Refused unknown(Version from, Version to) {
-        int parts = recipe.seriesParts();
+        int parts = recipe.versioning().seriesParts();
         MigrationChain chain = rule.migrations().orElseThrow();
         Version stranger = chain.point(from, parts).isEmpty() ? from : to;
         List<Migration> steps = chain.steps();

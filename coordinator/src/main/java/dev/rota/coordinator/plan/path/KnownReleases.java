@@ -26,8 +26,8 @@ public final class KnownReleases {
 
     /** A withdrawn release cannot be installed, but still counts as skipped because later releases include its changes. */
     KnownReleases(Recipe recipe, Collection<Version> catalogue, Collection<Version> withdrawn) {
-        this.rule = recipe.path();
-        this.seriesParts = recipe.seriesParts();
+        this.rule = recipe.versioning().path();
+        this.seriesParts = recipe.versioning().seriesParts();
         catalogue.stream().filter(Version::released).forEach(installable::add);
         withdrawn.stream().filter(Version::released).forEach(this.withdrawn::add);
         all.addAll(installable);
@@ -37,7 +37,7 @@ public final class KnownReleases {
 
     /** A version as the catalogue writes it, or else the recipe: a product may report its release 26.07 as 26.7.0. */
     public static Version spelling(Version version, Collection<Release> catalogue, Recipe recipe) {
-        return Stream.concat(catalogue.stream().map(Release::version), recipe.path().releases().stream())
+        return Stream.concat(catalogue.stream().map(Release::version), recipe.versioning().path().releases().stream())
                 .filter(version::equals)
                 .findFirst()
                 .orElse(version);

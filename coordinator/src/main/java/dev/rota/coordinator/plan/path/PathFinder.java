@@ -58,7 +58,7 @@ public final class PathFinder {
                     RefusalCode.DOWNGRADE,
                     older + ", and the recipe of " + recipe.name()
                             + " does not allow downgrades"
-                            + (recipe.availability().downgradeWithinSeries() ? " to another series" : "")
+                            + (recipe.downgrade().withinSeries() ? " to another series" : "")
                             + "; 'rota plan --rollback-of ROLLOUT' rolls back an upgrade",
                     List.of());
         }
@@ -69,7 +69,7 @@ public final class PathFinder {
     }
 
     private PathResult up(Version from, Version to) {
-        Version minimum = recipe.path().minimum().orElse(from);
+        Version minimum = recipe.versioning().path().minimum().orElse(from);
         if (from.compareNumbers(minimum) < 0) {
             return new Refused(
                     RefusalCode.PATH_FORBIDDEN,
@@ -87,7 +87,7 @@ public final class PathFinder {
         if (before != null) {
             return before;
         }
-        List<SteppingStone> stones = recipe.path().steppingStones().stream()
+        List<SteppingStone> stones = recipe.versioning().path().steppingStones().stream()
                 .filter(stone -> stone.between(from, to))
                 .sorted(Comparator.comparing(SteppingStone::via))
                 .toList();

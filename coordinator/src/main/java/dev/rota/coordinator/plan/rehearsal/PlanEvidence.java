@@ -2,6 +2,8 @@ package dev.rota.coordinator.plan.rehearsal;
 
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.RehearsalSpec;
+import dev.rota.contract.UpgradeRules;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -40,7 +42,7 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
                 .isPresent()) {
             return Source.UNPROVEN;
         }
-        Source best = best(hop, HopTrial::together, Recipe.HopEvidence::soft);
+        Source best = best(hop, HopTrial::together, UpgradeRules.HopEvidence::soft);
         boolean allowed = hop.reasons().stream()
                 .anyMatch(r ->
                         r.code() == Reason.Code.PROCEDURE_DEFAULT && r.cited().isPresent());
@@ -49,18 +51,19 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
 
     /** The evidence that the old release works on the data that the new one leaves. */
     public Source rollback(PlannedHop hop) {
-        return best(hop, HopTrial::rollback, Recipe.HopEvidence::rollback);
+        return best(hop, HopTrial::rollback, UpgradeRules.HopEvidence::rollback);
     }
 
     /** Whether the recipe lists the soft upgrade as tested for such a cluster. */
     public boolean tested(Version from, Version to) {
         return recipe.stream()
-                .flatMap(r -> r.procedure().evidence().stream())
+                .flatMap(r -> r.upgrades().procedure().evidence().stream())
                 .anyMatch(
                         e -> e.soft() && applies(e) && Collections.indexOfSubList(e.tested(), List.of(from, to)) >= 0);
     }
 
-    private Source best(PlannedHop hop, Function<HopTrial, Answer> question, Predicate<Recipe.HopEvidence> claim) {
+    private Source best(
+            PlannedHop hop, Function<HopTrial, Answer> question, Predicate<UpgradeRules.HopEvidence> claim) {
         Optional<Verdict> rehearsed = rehearsals.trials(plan, hop).stream()
                 .map(trial -> question.apply(trial).verdict())
                 .filter(verdict -> verdict != Verdict.UNANSWERED)
@@ -69,9 +72,9 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
             return rehearsed.get() == Verdict.YES ? Source.REHEARSED : Source.UNPROVEN;
         }
         List<List<Version>> known = recipe.stream()
-                .flatMap(r -> r.procedure().evidence().stream())
+                .flatMap(r -> r.upgrades().procedure().evidence().stream())
                 .filter(evidence -> claim.test(evidence) && applies(evidence) && !hop.downgrade())
-                .map(Recipe.HopEvidence::tested)
+                .map(UpgradeRules.HopEvidence::tested)
                 .toList();
         if (known.stream()
                 .anyMatch(releases -> Collections.indexOfSubList(releases, List.of(hop.from(), hop.to())) >= 0)) {
@@ -81,7 +84,7 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
     }
 
     /** A cluster with several values of a fact, such as two kinds of storage, is not the one that was tested. */
-    private boolean applies(Recipe.HopEvidence evidence) {
+    private boolean applies(UpgradeRules.HopEvidence evidence) {
         return evidence.when().entrySet().stream()
                 .allMatch(fact -> fact.getValue()
                         .equals(plan.evidence()
@@ -93,7 +96,7 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
     /** Whether a rehearsal could show that the hop is soft, and none has tried. */
     public boolean rehearsable(PlannedHop hop) {
         return recipe.flatMap(Recipe::rehearsal)
-                        .filter(section -> section.stages().containsKey(Recipe.Rehearsal.Stage.MIXED))
+                        .filter(section -> section.stages().containsKey(RehearsalSpec.Stage.MIXED))
                         .isPresent()
                 && rehearsals.verdict(plan, hop).isEmpty();
     }
@@ -125,8 +128,7 @@ public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehear
             if (r.rehearsal().isEmpty()) {
                 return Optional.of("the recipe " + r.name() + " has no section rehearsal");
             }
-            return r.rehearsal().get().stages().containsKey(Recipe.Rehearsal.Stage.MIXED)
-                            || soft(hop) != Source.UNPROVEN
+            return r.rehearsal().get().stages().containsKey(RehearsalSpec.Stage.MIXED) || soft(hop) != Source.UNPROVEN
                     ? Optional.empty()
                     : Optional.of("the recipe " + r.name() + " has no stage mixed that could prove it");
         });

@@ -2,8 +2,8 @@ package dev.rota.coordinator.plan.rollback;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.UpgradeRules;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
@@ -127,7 +127,8 @@ public final class BackupRollbackPlanner {
                         .isEmpty();
         // Nodes that join get their data from the first one. They leave as usual if they can; under `shrink` they start
         // without leaving.
-        boolean byJoining = builder.canShrink() && (intact || in.recipe().fullStop() == Recipe.FullStop.SHRINK);
+        boolean byJoining =
+                builder.canShrink() && (intact || in.recipe().upgrades().fullStop() == UpgradeRules.FullStop.SHRINK);
         if (byJoining) {
             usable.keySet().retainAll(Set.of(firstUp));
         }
@@ -291,7 +292,7 @@ public final class BackupRollbackPlanner {
                         .map(DataState::of))
                 .filter(own -> own.version().compareTo(release) <= 0
                         || in.recipe().downgradeAllowed(own.version(), release)
-                        || (in.recipe().dataShared()
+                        || (in.recipe().clustering().dataShared()
                                 && in.data().backups().stream()
                                         .anyMatch(b -> b.node().equals(node)
                                                 && b.release().equals(release))))

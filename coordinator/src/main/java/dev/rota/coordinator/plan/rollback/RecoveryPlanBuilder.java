@@ -2,8 +2,8 @@ package dev.rota.coordinator.plan.rollback;
 
 import com.google.common.collect.Iterables;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.UpgradeRules.FullStop;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release;
@@ -118,7 +118,9 @@ final class RecoveryPlanBuilder {
                 .filter(e -> in.staleBackups().contains(e.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
-        return stale.isEmpty() || in.recipe().dataShared() || !in.recipe().clustered()
+        return stale.isEmpty()
+                        || in.recipe().clustering().dataShared()
+                        || !in.recipe().clustering().clustered()
                 ? Optional.empty()
                 : Optional.of("earlier writes may be lost too, because " + NameLists.text(stale)
                         + (stale.size() == 1 ? " was down before its backup" : " were down before their backups"));
@@ -134,7 +136,7 @@ final class RecoveryPlanBuilder {
         return canShrink()
                         && (hop.restores()
                                 || !hop.detached().isEmpty()
-                                || in.recipe().fullStop() == FullStop.SHRINK)
+                                || in.recipe().upgrades().fullStop() == FullStop.SHRINK)
                 ? FullStop.SHRINK
                 : FullStop.STOP_ALL;
     }
@@ -205,7 +207,7 @@ final class RecoveryPlanBuilder {
         return new Estimates(
                 in.recipe(),
                 in.measured(),
-                request.options().gate().applyTo(in.recipe().gate()));
+                request.options().gate().applyTo(in.recipe().monitoring().gate()));
     }
 
     /** Notes on which effects of the hop can be undone. */

@@ -3,6 +3,7 @@ package dev.rota.coordinator.plan.rollback;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.UpgradeRules;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
@@ -61,7 +62,7 @@ public final class RejoinPlanner {
 
     /** Whether the nodes of this product can get their data by joining. */
     public static boolean supports(Recipe recipe) {
-        return BatchLayout.joins(recipe) && recipe.members().isPresent() && !recipe.grouped();
+        return BatchLayout.joins(recipe) && recipe.clustering().members().isPresent() && !recipe.grouped();
     }
 
     /** {@code departed} are the nodes that a rollout took out of the cluster, and whose return is not confirmed. */
@@ -243,7 +244,7 @@ public final class RejoinPlanner {
                 release,
                 0,
                 Mode.SOFT,
-                Recipe.FullStop.STOP_ALL,
+                UpgradeRules.FullStop.STOP_ALL,
                 List.of(new Reason(Reason.Code.TAKES_BACK, "the other nodes keep serving", true)),
                 List.of(),
                 release.compareTo(from) < 0,

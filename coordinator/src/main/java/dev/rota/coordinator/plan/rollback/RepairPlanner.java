@@ -1,10 +1,10 @@
 package dev.rota.coordinator.plan.rollback;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
+import dev.rota.contract.PhaseSpec.On;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.FullStop;
-import dev.rota.contract.Recipe.On;
-import dev.rota.contract.Recipe.PhaseSpec;
+import dev.rota.contract.UpgradeRules.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;

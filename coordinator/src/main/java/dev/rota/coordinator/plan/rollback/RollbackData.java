@@ -219,7 +219,7 @@ record RollbackData(PlanInputs in, Plan undone) {
 
     /** Whether several nodes would revert a migration of shared data, so that the first would change it while the others still use it. */
     boolean revertsUnderOthers(RolloutSummary.Done done) {
-        return in.recipe().dataShared()
+        return in.recipe().clustering().dataShared()
                 && !new DataFit(in.recipe()).migratesOnce()
                 && reverted(done, in.cluster().nodeNames(), Set.of(), false).size() > 1;
     }
@@ -235,13 +235,13 @@ record RollbackData(PlanInputs in, Plan undone) {
         if (!in.recipe().rollback().containsKey(Phase.MIGRATE) || hop.to().compareTo(hop.from()) < 0) {
             return Set.of();
         }
-        if (staying && (fit.migratesOnce() || in.recipe().dataShared())) {
+        if (staying && (fit.migratesOnce() || in.recipe().clustering().dataShared())) {
             return Set.of();
         }
         List<String> candidates = !fit.migratesOnce()
                 ? order
                 : !restored.isEmpty() ? List.of() : order.subList(order.size() - 1, order.size());
-        boolean halfReverted = in.recipe().dataShared()
+        boolean halfReverted = in.recipe().clustering().dataShared()
                 && in.data()
                         .shared()
                         .filter(s -> s.awaits(DataState.Change.REVERT))

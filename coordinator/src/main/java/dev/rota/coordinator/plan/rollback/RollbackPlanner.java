@@ -2,8 +2,8 @@ package dev.rota.coordinator.plan.rollback;
 
 import com.google.common.collect.Iterables;
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe.FullStop;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.UpgradeRules.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.Inventory;

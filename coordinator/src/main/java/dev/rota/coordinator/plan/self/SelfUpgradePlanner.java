@@ -1,8 +1,10 @@
 package dev.rota.coordinator.plan.self;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.UpgradeRules;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
@@ -122,10 +124,13 @@ public final class SelfUpgradePlanner {
         nodes.forEach(node -> order.add(new Turns.Place(batches.size(), node, why, sentence)));
         Plan.PlannedStep verify = new Plan.PlannedStep(
                 Phase.VERIFY,
-                Recipe.On.SELF,
+                PhaseSpec.On.SELF,
                 Duration.ZERO,
                 false,
-                Optional.of(recipe.gate().initial().plus(recipe.gate().stable())),
+                Optional.of(recipe.monitoring()
+                        .gate()
+                        .initial()
+                        .plus(recipe.monitoring().gate().stable())),
                 false);
         batches.add(batch("upgrade " + NameLists.text(nodes), nodes, List.of(step(Phase.INSTALL), verify)));
     }
@@ -136,8 +141,8 @@ public final class SelfUpgradePlanner {
     }
 
     private Plan.PlannedStep step(Phase phase) {
-        Recipe.PhaseSpec spec = Objects.requireNonNull(recipe.phases().get(phase));
-        return new Plan.PlannedStep(phase, Recipe.On.SELF, spec.within(), true, spec.estimate(), false);
+        PhaseSpec spec = Objects.requireNonNull(recipe.phases().get(phase));
+        return new Plan.PlannedStep(phase, PhaseSpec.On.SELF, spec.within(), true, spec.estimate(), false);
     }
 
     private List<String> warnings(List<String> outdated) {
@@ -156,7 +161,7 @@ public final class SelfUpgradePlanner {
                 release.version(),
                 0,
                 Mode.SOFT,
-                Recipe.FullStop.STOP_ALL,
+                UpgradeRules.FullStop.STOP_ALL,
                 List.of(new Reason(Reason.Code.SELF_UPGRADE, "followers, then the leader, then the agents", true)),
                 List.of(),
                 false,

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.plan.upgrade;
 
 import dev.rota.contract.Change;
+import dev.rota.contract.GateSettings;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.FullStop;
-import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.UpgradeRules.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
@@ -104,7 +104,7 @@ final class HopPlanner {
         this.todo = todo;
         this.data = new UpgradeData(in);
         this.notes = new ProductNotes(in.recipe(), in.notes());
-        this.gate = request.options().gate().applyTo(in.recipe().gate());
+        this.gate = request.options().gate().applyTo(in.recipe().monitoring().gate());
         this.bounds =
                 AvailabilityBounds.of(request.options(), in.cluster().nodes().size());
     }
@@ -177,6 +177,7 @@ final class HopPlanner {
             notes.endBefore(in.recipe(), in.releases(), target).ifPresent(warnings::add);
         }
         in.recipe()
+                .upgrades()
                 .procedure()
                 .newest()
                 .filter(newest -> target.compareTo(newest) > 0 && !target.beginsWith(newest))
@@ -250,7 +251,7 @@ final class HopPlanner {
         var rehearsed = RehearsalRules.hazard(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact())
                 .or(() -> mixed.map(why -> new Reason(Reason.Code.SCHEMA_HAZARD, why, true)))
                 .or(() -> conversion
-                        .filter(why -> in.recipe().dataShared() || !BatchLayout.joins(in.recipe()))
+                        .filter(why -> in.recipe().clustering().dataShared() || !BatchLayout.joins(in.recipe()))
                         .map(why -> new Reason(Reason.Code.SCHEMA_HAZARD, why, true)));
         ModeDecision decision = ModeDecision.of(in, request, upgrade, hop, target, read, review, sql, rehearsed);
         Optional<Refused> refused = refused(decision, hop);
@@ -370,7 +371,7 @@ final class HopPlanner {
                 .filter(in.stopped()::contains)
                 .filter(node -> !data.backedUp(node, hop.from()))
                 // The old release cannot be started for a backup on data that the upgrade has already changed.
-                .filter(node -> !recipe.dataShared()
+                .filter(node -> !recipe.clustering().dataShared()
                         || in.data()
                                 .shared()
                                 .flatMap(DataState::floor)
@@ -390,8 +391,8 @@ final class HopPlanner {
         boolean firstOnTarget =
                 in.cluster().nodes().stream().allMatch(n -> in.version(n).equals(in.version(todo.get(0))));
         boolean unprotected = soft
-                ? firstOnTarget && (recipe.dataShared() || BatchLayout.migratesOnce(recipe))
-                : !recipe.clustered() || work.stream().noneMatch(b -> b.has(Phase.BACKUP));
+                ? firstOnTarget && (recipe.clustering().dataShared() || BatchLayout.migratesOnce(recipe))
+                : !recipe.clustering().clustered() || work.stream().noneMatch(b -> b.has(Phase.BACKUP));
         String names = String.join(",", stopped);
         return unprotected
                 ? Optional.of(new Refused(

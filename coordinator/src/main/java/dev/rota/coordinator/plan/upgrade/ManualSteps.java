@@ -2,6 +2,7 @@ package dev.rota.coordinator.plan.upgrade;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.UpgradeRules;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -75,7 +76,7 @@ public final class ManualSteps {
         int installed = mode == Mode.SOFT ? start : Math.max(stopped, first(batches, Phase.START::equals));
         ManualSteps steps = new ManualSteps(
                 mode, notes, before, first + start, first + stopped, first + installed, first + batches.size());
-        recipe.manual().stream()
+        recipe.upgrades().manual().stream()
                 .filter(m -> hop.from().compareTo(hop.to()) < 0)
                 .filter(m -> m.release().map(r -> SchemaHazards.between(r, hop)).orElse(true))
                 .filter(m -> m.to().map(range -> range.contains(hop.to())).orElse(true))
@@ -128,7 +129,7 @@ public final class ManualSteps {
         return after;
     }
 
-    private void own(Recipe.Manual m) {
+    private void own(UpgradeRules.Manual m) {
         String only = m.when().isEmpty()
                 ? ""
                 : m.when().entrySet().stream()

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.upgrade;
 
 import dev.rota.contract.Recipe;
+import dev.rota.contract.UpgradeRules.NeedlessStep;
 import dev.rota.contract.Version;
-import dev.rota.contract.internal.RecipeExtensions.NeedlessStep;
 import dev.rota.coordinator.notes.action.OperatorAction;
 import dev.rota.coordinator.plan.FactValues;
 import java.util.List;
@@ -16,7 +16,7 @@ final class NeedlessSteps {
     private NeedlessSteps() {}
 
     static boolean include(Recipe recipe, OperatorAction action, Map<String, String> facts) {
-        return recipe.extensions().needless().stream()
+        return recipe.upgrades().needless().stream()
                 .filter(rule -> action.summary().matches(rule.pattern()))
                 .anyMatch(rule -> holds(rule, action.summary(), facts));
     }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.upgrade;
 
+import dev.rota.contract.ActionSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Work;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -20,7 +21,7 @@ final class RecipeCommands {
         hop.scripts().forEach(script -> commands.add(List.of(name(script))));
         recipe.phases().forEach((phase, spec) -> {
             if (batches.stream().anyMatch(batch -> batch.has(phase))) {
-                for (Recipe.Action action : spec.actions()) {
+                for (ActionSpec action : spec.actions()) {
                     if (action.when().isEmpty() && action.work() instanceof Work.Run run) {
                         commands.add(
                                 run.command().stream().map(RecipeCommands::name).toList());

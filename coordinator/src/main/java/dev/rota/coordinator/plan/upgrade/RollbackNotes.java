@@ -72,7 +72,7 @@ final class RollbackNotes {
                         hop,
                         decision,
                         Optional.empty(),
-                        new Estimates(recipe, Map.of(), recipe.gate()),
+                        new Estimates(recipe, Map.of(), recipe.monitoring().gate()),
                         "",
                         converts),
                 planned,
@@ -177,7 +177,7 @@ final class RollbackNotes {
         if (BatchLayout.joins(recipe)) {
             return "a plan with --rollback-of restores it if needed; a node rolled back alone gets its data from its peers";
         }
-        return recipe.dataShared()
+        return recipe.clustering().dataShared()
                 ? "a plan with --rollback-of restores it; a node rolled back alone keeps the shared data"
                 : "rolling back a node restores it, as does a plan with --rollback-of";
     }

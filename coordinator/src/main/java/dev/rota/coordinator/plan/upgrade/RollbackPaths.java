@@ -2,6 +2,7 @@ package dev.rota.coordinator.plan.upgrade;
 
 import dev.rota.contract.MigrationChain;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release;
@@ -63,23 +64,27 @@ public final class RollbackPaths {
         Mode mode = decision.mode();
         boolean kept = !converts && keepsData(recipe, hop.scripts());
         // In a soft hop, nodes of the old release would use what the new one writes.
-        boolean asIfSoft = decision.keepsData() && (recipe.dataShared() || BatchLayout.joins(recipe));
+        boolean asIfSoft = decision.keepsData() && (recipe.clustering().dataShared() || BatchLayout.joins(recipe));
         boolean downgrades = recipe.downgradeAllowed(hop.from(), hop.to());
-        boolean whileMixed =
-                !converts && !downgrades && recipe.availability().rollbackWhileMixed() && mode == Mode.SOFT;
+        boolean whileMixed = !converts && !downgrades && recipe.downgrade().whileMixed() && mode == Mode.SOFT;
         // One node's revert would change the shared data that upgraded nodes use. The old release runs on it unchanged.
-        boolean revertsShared = mode == Mode.SOFT && recipe.dataShared() && !new DataFit(recipe).migratesOnce();
+        boolean revertsShared =
+                mode == Mode.SOFT && recipe.clustering().dataShared() && !new DataFit(recipe).migratesOnce();
         return new RollbackPath(
                 steps(recipe, estimates).stream()
                         .filter(s -> !revertsShared || s.phase() != Phase.MIGRATE)
                         .filter(s -> !kept || s.phase() != Phase.RESTORE)
                         .toList(),
                 artifact,
-                !converts && (kept || downgrades || asIfSoft || (recipe.dataShared() && mode == Mode.SOFT)),
+                !converts
+                        && (kept
+                                || downgrades
+                                || asIfSoft
+                                || (recipe.clustering().dataShared() && mode == Mode.SOFT)),
                 whileMixed,
                 obstacle,
                 converts && mode == Mode.SOFT,
-                whileMixed && recipe.availability().mixEndsAtDrain());
+                whileMixed && recipe.downgrade().mixEndsAtDrain());
     }
 
     /**
@@ -91,15 +96,21 @@ public final class RollbackPaths {
         RollbackPath stored = hop.rollbackPath();
         boolean reads = keepsData(recipe, hop.migrations())
                 || recipe.downgradeAllowed(hop.from(), hop.to())
-                || (soft && recipe.dataShared());
+                || (soft && recipe.clustering().dataShared());
         boolean whileMixed = (stored.readsNewerData() || stored.whileMixed())
-                && (reads ? stored.whileMixed() : soft && recipe.availability().rollbackWhileMixed());
+                && (reads ? stored.whileMixed() : soft && recipe.downgrade().whileMixed());
         List<PlannedStep> steps = Stream.concat(
                         stored.steps().stream()
                                 .filter(s -> s.phase() != Phase.RESTORE
                                         && (s.phase() != Phase.MIGRATE
                                                 || recipe.rollback().containsKey(Phase.MIGRATE))),
-                        steps(recipe, new Estimates(recipe, Map.of(), recipe.gate())).stream()
+                        steps(
+                                        recipe,
+                                        new Estimates(
+                                                recipe,
+                                                Map.of(),
+                                                recipe.monitoring().gate()))
+                                .stream()
                                 .filter(s -> s.phase() == Phase.RESTORE && !keepsData(recipe, hop.migrations())))
                 .toList();
         return new RollbackPath(
@@ -110,12 +121,13 @@ public final class RollbackPaths {
                 stored.obstacle(),
                 stored.needsBackup(),
                 stored.endsAtDrain()
-                        || (whileMixed && !reads && recipe.availability().mixEndsAtDrain()));
+                        || (whileMixed && !reads && recipe.downgrade().mixEndsAtDrain()));
     }
 
     /** Whether all the hop runs is the script for hops within a series, which leaves the data as it is. */
     static boolean keepsData(Recipe recipe, List<String> scripts) {
-        return recipe.path()
+        return recipe.versioning()
+                .path()
                 .migrations()
                 .flatMap(MigrationChain::withinSeries)
                 .filter(script -> scripts.equals(List.of(script)))
@@ -129,7 +141,7 @@ public final class RollbackPaths {
 
     /** The lane of a stopped node has no drain that its rollback could reuse. */
     private static List<PlannedStep> withDrain(PlanInputs in, List<PlannedStep> steps, Estimates estimates) {
-        Recipe.PhaseSpec drain = in.recipe().phases().get(Phase.DRAIN);
+        PhaseSpec drain = in.recipe().phases().get(Phase.DRAIN);
         if (drain == null || in.stopped().isEmpty() || in.recipe().rollback().containsKey(Phase.DRAIN)) {
             return steps;
         }

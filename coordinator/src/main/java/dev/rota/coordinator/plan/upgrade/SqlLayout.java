@@ -1,6 +1,7 @@
 package dev.rota.coordinator.plan.upgrade;
 
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -84,8 +85,8 @@ final class SqlLayout {
         List<Item> own = due.stream().filter(i -> i.manual().isEmpty()).toList();
         if (!own.isEmpty()) {
             Phase phase = slot == Slot.BEFORE ? Phase.EXPAND : Phase.CONTRACT;
-            Recipe.PhaseSpec spec = recipe.installation().sql().orElseThrow();
-            PlannedStep step = new PlannedStep(phase, Recipe.On.SELF, spec.within(), true, spec.estimate(), false);
+            PhaseSpec spec = recipe.installation().sql().orElseThrow();
+            PlannedStep step = new PlannedStep(phase, PhaseSpec.On.SELF, spec.within(), true, spec.estimate(), false);
             batches.add(at, new Batch("run SQL", List.of(new Lane(node(), List.of(step))), slot == Slot.AFTER));
             automatic.put(at, own);
             at++;

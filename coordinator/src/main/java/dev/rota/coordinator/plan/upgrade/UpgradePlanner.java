@@ -154,12 +154,13 @@ public final class UpgradePlanner {
     /** An assumption may name any word in the notes, so only a likely misspelling of one of the recipe's conditions is refused. */
     private static Optional<Refused> mistyped(PlanInputs in, OperationRequest.Upgrade request) {
         return request.assume().keySet().stream()
-                .flatMap(key -> in.recipe().conditionLike(key).stream()
+                .flatMap(key -> in.recipe().upgrades().conditionLike(key).stream()
                         .map(near -> new Refused(
                                 RefusalCode.ASSUMPTION,
                                 "the recipe " + in.recipe().name() + " has no condition '" + key + "'; did you mean '"
                                         + near + "'? Its conditions are "
-                                        + String.join(", ", in.recipe().conditions()))))
+                                        + String.join(
+                                                ", ", in.recipe().upgrades().conditions()))))
                 .findFirst();
     }
 

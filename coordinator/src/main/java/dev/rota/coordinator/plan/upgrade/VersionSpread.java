@@ -46,8 +46,9 @@ public record VersionSpread(
         if (path(oldest, newest(), false) instanceof PathResult.Found found) {
             Hop next = found.hops().get(0);
             String command = "first run 'rota upgrade " + cluster + " --to " + next.to();
-            boolean separately =
-                    recipe.clustered() ? recipe.procedure().soft(next.change(), false) : !recipe.dataShared();
+            boolean separately = recipe.clustering().clustered()
+                    ? recipe.upgrades().procedure().soft(next.change(), false)
+                    : !recipe.clustering().dataShared();
             if (separately && narrows(oldest, next.to())) {
                 return command + " --nodes " + behind + "'";
             } else if (found.hops().size() == 1 && next.migrations().isEmpty()) {

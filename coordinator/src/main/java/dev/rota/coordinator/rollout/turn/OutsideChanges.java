@@ -95,8 +95,8 @@ public final class OutsideChanges {
         if (change.code() == HoldCode.NODE_RESTARTED) {
             // Without conditions of health or of stop, a version query that reads the disk looks like a running
             // product.
-            boolean indistinct =
-                    seen.notStopped().isEmpty() && fit.recipe().health().isEmpty();
+            boolean indistinct = seen.notStopped().isEmpty()
+                    && fit.recipe().monitoring().health().isEmpty();
             if (indistinct || s.node(node) instanceof NodeState.Gating) {
                 return false;
             } else if (own) {

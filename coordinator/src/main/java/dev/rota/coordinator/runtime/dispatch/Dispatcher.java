@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import dev.rota.contract.Activation;
 import dev.rota.contract.Compose;
+import dev.rota.contract.GateSettings;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Recipes;
@@ -848,7 +849,7 @@ public final class Dispatcher {
         }
         Gate gate = gates.get(look);
         if (gate != null) {
-            Recipe.GateSettings settings = rollout.plan().gate();
+            GateSettings settings = rollout.plan().gate();
             gate.next.cancel(false);
             gate.next = schedule(rollout, look, gate.pause);
             Duration doubled = gate.pause.multipliedBy(2);

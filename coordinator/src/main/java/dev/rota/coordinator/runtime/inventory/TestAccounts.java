@@ -101,7 +101,7 @@ public final class TestAccounts {
     private boolean offered(Inventory.Cluster cluster) {
         return config.recipes()
                 .find(cluster.recipe())
-                .flatMap(recipe -> recipe.extensions().testAccount())
+                .flatMap(recipe -> recipe.monitoring().testAccount())
                 .isPresent();
     }
 

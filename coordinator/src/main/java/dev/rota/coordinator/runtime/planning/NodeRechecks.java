@@ -299,7 +299,7 @@ public final class NodeRechecks implements StepAdmission {
                         .filter(backup -> seen.stream().anyMatch(backup::isOutdatedBy))
                         .isPresent()
                 && fit(r.plan())
-                        .filter(known -> !known.recipe().health().isEmpty())
+                        .filter(known -> !known.recipe().monitoring().health().isEmpty())
                         .isPresent();
     }
 

@@ -188,7 +188,7 @@ public final class PlanCreation {
     /** What a survey for planning asks in addition. */
     static Observe questions(Recipe recipe) {
         boolean objects = !recipe.availability().okToStop().isEmpty()
-                || recipe.availability().roles().stream()
+                || recipe.clustering().roles().stream()
                         .anyMatch(r -> r.okToStop().isPresent());
         return Observe.newBuilder().setOkToStop(objects).build();
     }

@@ -221,7 +221,7 @@ public final class PolicyConditions {
     private boolean sameSeries(Inventory.Cluster cluster, Version one, Version other) {
         return config.recipes()
                 .find(cluster.recipe())
-                .filter(r -> one.sameSeries(other, r.seriesParts()))
+                .filter(r -> one.sameSeries(other, r.versioning().seriesParts()))
                 .isPresent();
     }
 

@@ -3,6 +3,7 @@ package dev.rota.coordinator.runtime.rehearsal;
 import dev.rota.contract.Digest;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.RehearsalSpec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -180,14 +181,14 @@ public final class RehearsalCommands {
                         + " has no section 'rehearsal'; add one, or upgrade agents that lack the current revision"));
     }
 
-    private static Duration timeLimit(Recipe.Rehearsal section, int hops) {
+    private static Duration timeLimit(RehearsalSpec section, int hops) {
         Duration sum = Duration.ZERO;
         for (var stage : section.stages().entrySet()) {
             int runs = switch (stage.getKey()) {
                 case BACKUP, RESTORE, MIXED -> 1;
                 case PREVIOUS, ROWS, CENSUS -> 3;
                 case ERRORS -> 5;
-                case STOP -> hops + (section.stages().containsKey(Recipe.Rehearsal.Stage.PREVIOUS) ? 2 : 0);
+                case STOP -> hops + (section.stages().containsKey(RehearsalSpec.Stage.PREVIOUS) ? 2 : 0);
                 case SCHEMA -> hops + 1;
                 case STAGE, MIGRATE, START, VERIFY -> hops;
             };

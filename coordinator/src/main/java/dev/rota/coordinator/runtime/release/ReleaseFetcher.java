@@ -192,7 +192,7 @@ public final class ReleaseFetcher {
         }
 
         private CompletableFuture<?> notes(List<Version> newer, Version to) {
-            List<Version> passed = Stream.of(recipe.path().releases(), newer, List.of(to))
+            List<Version> passed = Stream.of(recipe.versioning().path().releases(), newer, List.of(to))
                     .flatMap(List::stream)
                     .distinct()
                     .filter(v -> v.compareTo(from) > 0

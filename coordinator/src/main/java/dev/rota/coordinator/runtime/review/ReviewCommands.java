@@ -156,7 +156,7 @@ public final class ReviewCommands {
     }
 
     private static Optional<Version> previous(Recipe recipe, Collection<Release> releases, Version to) {
-        return Stream.concat(releases.stream().map(Release::version), recipe.path().releases().stream())
+        return Stream.concat(releases.stream().map(Release::version), recipe.versioning().path().releases().stream())
                 .filter(v -> v.compareTo(to) < 0)
                 .max(Comparator.naturalOrder());
     }

@@ -1,9 +1,11 @@
 package dev.rota.coordinator.service.validation;
 
 import dev.rota.archive.ArchiveSource;
+import dev.rota.contract.ActionSpec;
 import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.BundleManifest;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.Work;
 import dev.rota.coordinator.port.ArtifactStore;
@@ -31,7 +33,7 @@ public final class ReleaseCheck {
     private final boolean needsArchive;
     private final boolean needsPackages;
 
-    private ReleaseCheck(List<Recipe.Action> stage) {
+    private ReleaseCheck(List<ActionSpec> stage) {
         unpacks = stage.stream().anyMatch(a -> a.work() instanceof Work.Unpack);
         takesPackages = stage.stream().anyMatch(a -> a.work() instanceof Work.Packages);
         needsArchive = stage.stream()
@@ -47,9 +49,8 @@ public final class ReleaseCheck {
      */
     public static Optional<String> problem(Recipe recipe, String name, ArtifactStore.Content content)
             throws IOException {
-        return new ReleaseCheck(recipe.phase(Phase.STAGE, false)
-                        .map(Recipe.PhaseSpec::actions)
-                        .orElse(List.of()))
+        return new ReleaseCheck(
+                        recipe.phase(Phase.STAGE, false).map(PhaseSpec::actions).orElse(List.of()))
                 .problem(name, content);
     }
 

@@ -1,8 +1,10 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.contract.GateSettings;
+import dev.rota.contract.ModuleSpec;
 import dev.rota.contract.Phase;
+import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipe.GateSettings;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.domain.DurationText;
 import dev.rota.coordinator.domain.Mode;
@@ -102,11 +104,11 @@ public final class LimitViews {
     private void gate() {
         GateSettings g = plan.gate();
         GateSettings r = modules()
-                .map(Recipe.Modules::gate)
+                .map(ModuleSpec::gate)
                 .or(() -> recipe.map(plan.operation()::gate))
                 .orElse(g);
         GateSettings d = plan.reconfiguration().isPresent() && plan.operation().keepsNodesInService()
-                ? Recipe.Modules.GATE
+                ? ModuleSpec.GATE
                 : GateSettings.DEFAULT;
         time("health gate, wait first", g.initial(), source(g.initial(), r.initial(), d.initial()), "the checks start");
         time("health gate, stable", g.stable(), source(g.stable(), r.stable(), d.stable()), "the gate passes");
@@ -137,7 +139,7 @@ public final class LimitViews {
     }
 
     private void phase(Plan.PlannedStep step) {
-        boolean own = !step.within().equals(Recipe.PhaseSpec.DEFAULT_WITHIN);
+        boolean own = !step.within().equals(PhaseSpec.DEFAULT_WITHIN);
         time("phase " + step.phase().label(), step.within(), own ? RECIPE : BUILT_IN, HELD + HoldCode.STEP_TIMED_OUT);
         recipe.flatMap(r -> plan.phase(r, step.phase(), false))
                 .ifPresent(spec -> spec.actions().stream()
@@ -150,7 +152,7 @@ public final class LimitViews {
     }
 
     /** The recipe's module settings, if the plan is a reload. */
-    private Optional<Recipe.Modules> modules() {
+    private Optional<ModuleSpec> modules() {
         return plan.reload().isPresent() ? recipe.flatMap(Recipe::modules) : Optional.empty();
     }
 

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.service.view;
 
 import dev.rota.contract.Recipe;
+import dev.rota.contract.SmokeTest;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Mode;
@@ -153,7 +154,7 @@ public final class MonitoringViews {
     static List<Limit> limits(Plan plan, Optional<Recipe> recipe) {
         MonitoringPolicy o = plan.monitoringPolicy();
         List<Limit> all = new ArrayList<>();
-        Duration ofRecipe = recipe.map(r -> r.watching().betweenStable()).orElse(o.betweenStable());
+        Duration ofRecipe = recipe.map(r -> r.monitoring().betweenStable()).orElse(o.betweenStable());
         String between = !o.betweenStable().equals(ofRecipe)
                 ? "option"
                 : o.betweenStable().isZero() ? "built in" : "recipe";
@@ -200,8 +201,8 @@ public final class MonitoringViews {
         if (running.isEmpty() || !recipe.digest().equals(plan.recipeDigest())) {
             return;
         }
-        List<Recipe.SmokeTest> all = recipe.watching().smoke();
-        for (Recipe.SmokeTest test : all) {
+        List<SmokeTest> all = recipe.monitoring().smoke();
+        for (SmokeTest test : all) {
             List<String> unset = test.when().keySet().stream()
                     .filter(name -> all.stream()
                             .noneMatch(other -> running.contains(other.name())

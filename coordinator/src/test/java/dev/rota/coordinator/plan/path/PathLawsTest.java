@@ -57,9 +57,9 @@ class PathLawsTest {
     }
 
     private static List<Version> pool(Recipe recipe) {
-        List<Version> pool = new ArrayList<>(recipe.path().releases());
-        recipe.path().steppingStones().forEach(stone -> pool.add(stone.via()));
-        recipe.path().migrations().ifPresent(chain -> chain.steps().forEach(step -> pool.add(step.to())));
+        List<Version> pool = new ArrayList<>(recipe.versioning().path().releases());
+        recipe.versioning().path().steppingStones().forEach(stone -> pool.add(stone.via()));
+        recipe.versioning().path().migrations().ifPresent(chain -> chain.steps().forEach(step -> pool.add(step.to())));
         for (int major = 2; major < 32; major++) {
             pool.add(Version.parse(major + ".0." + major % 4));
             pool.add(Version.parse("3." + major + ".1"));
@@ -78,18 +78,20 @@ class PathLawsTest {
             assertThat(hop.from().compareTo(hop.to()) < 0).isEqualTo(up);
             assertThat(catalogue).contains(hop.to());
             if (up) {
-                assertThat(recipe.path().banned()).as("%s", hop).noneMatch(ban -> ban.forbids(hop.from(), hop.to()));
-                assertThat(recipe.path().steppingStones())
+                assertThat(recipe.versioning().path().banned())
+                        .as("%s", hop)
+                        .noneMatch(ban -> ban.forbids(hop.from(), hop.to()));
+                assertThat(recipe.versioning().path().steppingStones())
                         .as("%s", hop)
                         .noneMatch(stone -> stone.between(hop.from(), hop.to()));
             }
-            if (recipe.path().kind() == PathRule.Kind.EVERY_MAJOR) {
+            if (recipe.versioning().path().kind() == PathRule.Kind.EVERY_MAJOR) {
                 assertThat(hop.to().parts().get(0) - hop.from().parts().get(0)).isBetween(0, 1);
             }
             at = hop.to();
         }
         assertThat(at).isEqualTo(to);
-        recipe.path().migrations().ifPresent(chain -> runsTheWholeChain(recipe, chain, from, to, hops));
+        recipe.versioning().path().migrations().ifPresent(chain -> runsTheWholeChain(recipe, chain, from, to, hops));
     }
 
     /** However a way is cut into hops, it runs each script between once. */
@@ -98,7 +100,7 @@ class PathLawsTest {
         if (hops.isEmpty()) {
             return;
         }
-        int parts = recipe.seriesParts();
+        int parts = recipe.versioning().seriesParts();
         List<MigrationChain.Migration> whole = chain.between(
                 chain.point(from, parts).orElseThrow(), chain.point(to, parts).orElseThrow());
         List<MigrationChain.Migration> run = hops.stream()

@@ -3,7 +3,7 @@ package dev.rota.coordinator.plan.rollback;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe.On;
+import dev.rota.contract.PhaseSpec.On;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Compensation;

@@ -3,7 +3,7 @@ package dev.rota.coordinator.plan.rollback;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.UpgradeRules.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.StoredPlans;

@@ -3,7 +3,7 @@ package dev.rota.coordinator.plan.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe.FullStop;
+import dev.rota.contract.UpgradeRules.FullStop;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -418,7 +418,7 @@ class UpgradePlannerTest {
     }
 
     private static String describe(Plan.PlannedStep s) {
-        String on = s.on() == dev.rota.contract.Recipe.On.PEER ? "*" : "";
+        String on = s.on() == dev.rota.contract.PhaseSpec.On.PEER ? "*" : "";
         return s.phase().label() + on + (s.acts() ? "[" + s.within().toSeconds() + "s]" : "(gate)");
     }
 

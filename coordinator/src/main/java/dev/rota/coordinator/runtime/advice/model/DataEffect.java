@@ -67,7 +67,8 @@ public record DataEffect(String keeps, String loses, Instant keepsUntil) {
 
     /** A node with its own replica misses the cluster's writes while it is down, and so does a backup of it. */
     private static boolean mayLackEarlierWrites(Situation s, List<RollbackSource.Backup> backups) {
-        boolean nodesHaveReplicas = s.recipe().clustered() && !s.recipe().dataShared();
+        boolean nodesHaveReplicas =
+                s.recipe().clustering().clustered() && !s.recipe().clustering().dataShared();
         return nodesHaveReplicas && !Collections.disjoint(backups, RolloutHistory.staleBackups(s.idle(), s.name()));
     }
 
