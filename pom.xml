@@ -465,8 +465,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <trimStackTrace>false</trimStackTrace>
-          <!-- The JDK reads this property once. WebClient sets it too late if an earlier test in the same JVM has used an HTTP client. -->
-          <argLine>-XX:+UseSerialGC ${test.jit} -Djdk.httpclient.allowRestrictedHeaders=connection,host</argLine>
+          <!-- The JDK reads these properties once. HttpCall sets its own too late if an earlier test in the same JVM has opened a URL. -->
+          <argLine>-XX:+UseSerialGC ${test.jit} -Dsun.net.http.allowRestrictedHeaders=true -Dsun.net.http.retryPost=false -Djdk.http.auth.tunneling.disabledSchemes=</argLine>
         </configuration>
       </plugin>
     </plugins>

@@ -34,6 +34,7 @@ import dev.rota.internal.Markup;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.internal.release.ImageNames;
 import dev.rota.internal.release.ImageTag;
+import dev.rota.net.HttpCall;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
@@ -285,12 +286,16 @@ class ArchitectureTest {
             .callMethodWhere(target(nameMatching("exec")).and(target(owner(assignableTo(Runtime.class)))));
 
     @ArchTest
-    static final ArchRule onlyChecksGoOut = noClasses()
+    static final ArchRule onlyChecksAndSignInSendRequests = noClasses()
             .that()
-            .resideOutsideOfPackage("..coordinator.check..")
+            .resideOutsideOfPackages("..coordinator.check..", "..coordinator.web.oidc..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("java.net.http..");
+            .belongToAnyOf(HttpCall.class);
+
+    @ArchTest
+    static final ArchRule thereIsOneHttpClient =
+            noClasses().should().dependOnClassesThat().resideInAPackage("java.net.http..");
 
     /** A path may pass through {@code port} and {@code grpc} as a value; {@code logs} keeps what steps have printed. */
     @ArchTest

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The HTTP proxies that {@code http_proxy}, {@code https_proxy} and {@code no_proxy} set for downloads and webhooks. */
+/** The HTTP proxies that {@code http_proxy}, {@code https_proxy} and {@code no_proxy} set for downloads, webhooks and sign-in. */
 public final class ProxySettings {
     private static final List<String> VARIABLES = List.of("http_proxy", "https_proxy", "all_proxy", "no_proxy");
     /** More lenient than a URI: passwords are often not escaped, and host names may have underscores. */
@@ -58,11 +58,6 @@ public final class ProxySettings {
                     ? " (through the proxy " + address.getHostString() + ":" + address.getPort() + ")"
                     : "";
         }
-    }
-
-    /** Lets the JDK send a password to a proxy for https. Must be called before its HTTP clients are first used. */
-    public static void allowTunnelAuthentication() {
-        System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     }
 
     /** Whether an environment variable configures proxies for programs such as curl. */

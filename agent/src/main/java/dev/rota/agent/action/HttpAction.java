@@ -5,11 +5,12 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.ContainerAddress;
-import dev.rota.agent.action.api.HttpClient;
+import dev.rota.agent.action.api.HttpRequests;
 import dev.rota.agent.action.api.PreviewText;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
 import dev.rota.internal.ShellWords;
+import dev.rota.net.HttpCall;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
@@ -35,8 +36,8 @@ final class HttpAction implements Action<Work.Http> {
             throws ActionFailure, IOException, InterruptedException {
         Instant begun = task.context().clock().instant();
         String what = work.method() + " " + work.url();
-        HttpClient.Answer answer = answer(work, task, what);
-        Optional<String> refusal = HttpClient.refusal(work, answer);
+        HttpCall.Response answer = answer(work, task, what);
+        Optional<String> refusal = HttpRequests.refusal(work, answer);
         if (refusal.isPresent()) {
             throw new ActionFailure(StepCode.HTTP_STATUS, refusal.get(), answer.body());
         }
@@ -57,11 +58,11 @@ final class HttpAction implements Action<Work.Http> {
         return lines;
     }
 
-    private static HttpClient.Answer answer(Work.Http work, ActionTask task, String what)
+    private static HttpCall.Response answer(Work.Http work, ActionTask task, String what)
             throws ActionFailure, InterruptedException {
         for (int left = TRIES - 1; ; left--) {
             try {
-                return HttpClient.send(
+                return HttpRequests.send(
                         ContainerAddress.resolve(work, task.context()),
                         task.deadline().remaining());
             } catch (ConnectException e) {

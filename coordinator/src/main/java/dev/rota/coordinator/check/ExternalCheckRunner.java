@@ -10,14 +10,15 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Runs external checks. Blocking checks share a bounded pool and fail when it is full. */
+/** Runs external checks. Commands and TCP checks share a bounded pool and fail when it is full. */
 public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable {
     private static final int THREADS_MAX = 32;
 
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             0, THREADS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), ExternalCheckRunner::thread);
-    private final HttpCheck http = new HttpCheck(threads);
-    private final PrometheusCheck prometheus = new PrometheusCheck(threads);
+    private final BackgroundRequests web = new BackgroundRequests(ExternalCheckRunner::thread);
+    private final HttpCheck http = new HttpCheck(web);
+    private final PrometheusCheck prometheus = new PrometheusCheck(web);
 
     private static Thread thread(Runnable task) {
         Thread thread = new Thread(task, "rota-checks");
@@ -46,5 +47,6 @@ public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable 
     @Override
     public void close() {
         threads.shutdownNow();
+        web.close();
     }
 }

@@ -6,11 +6,9 @@ import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.port.notification.NotificationTransport;
+import dev.rota.net.HttpCall;
 import dev.rota.net.ProxySettings;
 import java.io.IOException;
-import java.net.Proxy;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -18,8 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -35,7 +33,7 @@ public final class ExternalNotificationTransport implements NotificationTranspor
 
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             0, THREADS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), ExternalNotificationTransport::thread);
-    private final Map<Proxy, WebClient> clients = new ConcurrentHashMap<>();
+    private final BackgroundRequests web = new BackgroundRequests(ExternalNotificationTransport::thread);
     private final ProxySettings proxies;
 
     /** Uses the proxies of this process's environment. */
@@ -78,14 +76,11 @@ public final class ExternalNotificationTransport implements NotificationTranspor
     private void post(NotificationTarget.Web to, Notification notice, Duration timeout, Consumer<Receipt> answer)
             throws IOException {
         ProxySettings.Route route = proxies.route(to.url());
-        // Before the request is built: WebClient makes the JDK allow the Host header.
-        WebClient web = clients.computeIfAbsent(route.proxy(), proxy -> new WebClient(threads, proxy));
-        HttpRequest.Builder request = HttpRequest.newBuilder(to.url())
-                .header("Content-Type", to.template().contentType())
-                .header("Idempotency-Key", notice.id().toString())
-                .POST(HttpRequest.BodyPublishers.ofString(to.template().body(notice)));
-        to.headers().forEach(request::header);
-        route.authorization().ifPresent(value -> request.setHeader("Proxy-Authorization", value));
+        Map<String, String> headers = new HashMap<>(to.headers());
+        headers.put("Content-Type", to.template().contentType());
+        headers.put("Idempotency-Key", notice.id().toString());
+        var request = new BackgroundRequests.Request(
+                to.url(), headers, Optional.of(to.template().body(notice)), route, BackgroundRequests.BEGINNING_BYTES);
         web.ask(
                 request,
                 timeout,
@@ -94,15 +89,14 @@ public final class ExternalNotificationTransport implements NotificationTranspor
                         new Receipt(false, true, Duration.ZERO, withoutSecrets(to, why) + route.suffix())));
     }
 
-    private static Receipt receipt(
-            NotificationTarget.Web to, ProxySettings.Route route, HttpResponse<String> response) {
-        int status = response.statusCode();
+    private static Receipt receipt(NotificationTarget.Web to, ProxySettings.Route route, HttpCall.Response response) {
+        int status = response.status();
         if (status >= 200 && status < 300) {
             return new Receipt(true, false, Duration.ZERO, "status " + status);
         }
         boolean again = status >= 500 || MAY_PASS.contains(status);
-        // The JDK gives no body when a proxy refuses a tunnel. A proxy's error page may quote its credentials.
-        String body = Objects.requireNonNullElse(response.body(), "").strip();
+        // A proxy's error page may quote its credentials.
+        String body = response.body().strip();
         String page =
                 route.authorization().map(secret -> body.replace(secret, "...")).orElse(body);
         String said = "answered with status " + status + route.suffix()
@@ -133,5 +127,6 @@ public final class ExternalNotificationTransport implements NotificationTranspor
     @Override
     public void close() {
         threads.shutdownNow();
+        web.close();
     }
 }

@@ -2,27 +2,29 @@ package dev.rota.coordinator.check;
 
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
-import java.net.Proxy;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import dev.rota.net.HttpCall;
+import dev.rota.net.ProxySettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Requests a URL and checks the response. */
 final class HttpCheck {
-    private final WebClient web;
+    private final BackgroundRequests web;
 
-    HttpCheck(Executor threads) {
-        this.web = new WebClient(threads, Proxy.NO_PROXY);
+    HttpCheck(BackgroundRequests web) {
+        this.web = web;
     }
 
     void ask(Check.Http check, Duration timeout, Consumer<CheckResult> answer) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(check.url()).GET();
-        check.headers().forEach(request::header);
+        var request = new BackgroundRequests.Request(
+                check.url(),
+                check.headers(),
+                Optional.empty(),
+                ProxySettings.Route.DIRECT,
+                BackgroundRequests.BEGINNING_BYTES);
         Consumer<CheckResult> redacted = result -> answer.accept(
                 result.ok()
                         ? result
@@ -36,10 +38,10 @@ final class HttpCheck {
                 why -> redacted.accept(new CheckResult(false, why)));
     }
 
-    private static CheckResult judge(Check.Http check, HttpResponse<String> response) {
+    private static CheckResult judge(Check.Http check, HttpCall.Response response) {
         String body = response.body();
-        if (!check.accepts(response.statusCode())) {
-            return new CheckResult(false, "answered with status " + response.statusCode() + after(body));
+        if (!check.accepts(response.status())) {
+            return new CheckResult(false, "answered with status " + response.status() + after(body));
         }
         if (check.expect().filter(p -> !p.matcher(body).find()).isPresent()) {
             return new CheckResult(

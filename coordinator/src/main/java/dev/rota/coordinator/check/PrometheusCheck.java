@@ -7,11 +7,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
-import java.net.Proxy;
+import dev.rota.net.HttpCall;
+import dev.rota.net.ProxySettings;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -33,10 +31,10 @@ final class PrometheusCheck {
     private static final int MAX_LABELS = 200;
     private static final Gson GSON = new Gson();
 
-    private final WebClient web;
+    private final BackgroundRequests web;
 
-    PrometheusCheck(Executor threads) {
-        this.web = new WebClient(threads, Proxy.NO_PROXY, MAX_BYTES);
+    PrometheusCheck(BackgroundRequests web) {
+        this.web = web;
     }
 
     void ask(Check.Query check, Duration timeout, Consumer<CheckResult> answer) {
@@ -46,10 +44,14 @@ final class PrometheusCheck {
                         .time()
                         .map(t -> "&time=" + URLEncoder.encode(t.toString(), StandardCharsets.UTF_8))
                         .orElse("");
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(check.prometheus() + "/api/v1/query"))
-                .header("Content-Type", "application/x-www-form-urlencoded")
-                .POST(HttpRequest.BodyPublishers.ofString(form));
-        check.headers().forEach(request::header);
+        Map<String, String> headers = new TreeMap<>(check.headers());
+        headers.put("Content-Type", "application/x-www-form-urlencoded");
+        var request = new BackgroundRequests.Request(
+                URI.create(check.prometheus() + "/api/v1/query"),
+                headers,
+                Optional.of(form),
+                ProxySettings.Route.DIRECT,
+                MAX_BYTES);
         UnaryOperator<String> redact = RequestSecrets.of(check.headers(), credentials(check.headers()))::text;
         web.ask(
                 request,
@@ -66,13 +68,13 @@ final class PrometheusCheck {
                 .toList();
     }
 
-    private static CheckResult read(HttpResponse<String> response, UnaryOperator<String> redact) {
+    private static CheckResult read(HttpCall.Response response, UnaryOperator<String> redact) {
         String problem;
         try {
             JsonObject body =
                     GSON.fromJson(response.body(), JsonElement.class) instanceof JsonObject o ? o : new JsonObject();
             Optional<String> error = error(body);
-            if (error.isEmpty() && response.statusCode() == 200) {
+            if (error.isEmpty() && response.status() == 200) {
                 return values(member(body, "data").getAsJsonObject(), redact);
             }
             problem = error.orElseGet(() -> unexpected(response));
@@ -97,10 +99,10 @@ final class PrometheusCheck {
                 .map(warning -> "the result may be incomplete: " + warning);
     }
 
-    private static String unexpected(HttpResponse<String> response) {
-        return response.body().getBytes(StandardCharsets.UTF_8).length >= MAX_BYTES
+    private static String unexpected(HttpCall.Response response) {
+        return response.truncated()
                 ? "the result is larger than 1 MiB; aggregate it, for example with sum or max"
-                : "status " + response.statusCode() + " without a query result"
+                : "status " + response.status() + " without a query result"
                         + (response.body().isBlank() ? "" : ": " + response.body());
     }
 

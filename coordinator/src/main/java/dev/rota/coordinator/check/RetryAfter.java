@@ -1,12 +1,12 @@
 package dev.rota.coordinator.check;
 
-import java.net.http.HttpHeaders;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Reads the header {@code Retry-After}: seconds, or a date in one of the three formats of RFC 9110, 5.6.7. */
@@ -21,9 +21,9 @@ final class RetryAfter {
     private RetryAfter() {}
 
     /** Zero if the header is absent, invalid or in the past. A date counts from the response's own, as clocks may differ. */
-    static Duration delay(HttpHeaders headers, Instant now) {
-        String value = headers.firstValue("Retry-After").orElse("");
-        Instant sent = headers.firstValue("Date").flatMap(RetryAfter::date).orElse(now);
+    static Duration delay(Map<String, String> headers, Instant now) {
+        String value = headers.getOrDefault("Retry-After", "");
+        Instant sent = date(headers.getOrDefault("Date", "")).orElse(now);
         Duration delay = value.matches("\\d+(\\.\\d+)?")
                 ? Duration.ofSeconds((long) Math.ceil(Double.parseDouble(value)))
                 : Duration.between(sent, date(value).filter(sent::isBefore).orElse(sent));

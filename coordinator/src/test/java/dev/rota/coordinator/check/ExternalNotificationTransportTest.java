@@ -12,6 +12,7 @@ import dev.rota.net.ProxySettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -185,8 +186,12 @@ class ExternalNotificationTransportTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"http, POST http://127.0.0.1:1/hook HTTP/1.1", "https, CONNECT 127.0.0.1:1 HTTP/1.1"})
-    void aProxyGetsItsCredentialsAndIsNamedWhenItRefuses(String scheme, String requestLine) throws IOException {
+    @CsvSource({
+        "http, POST http://127.0.0.1:1/hook HTTP/1.1, answered with status 407",
+        "https, CONNECT 127.0.0.1:1 HTTP/1.1, HTTP/1.1 407 No"
+    })
+    void aProxyGetsItsCredentialsOnceAndIsNamedWhenItRefuses(String scheme, String requestLine, String said)
+            throws IOException {
         try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + proxy.getLocalPort();
             messenger.close();
@@ -196,22 +201,30 @@ class ExternalNotificationTransportTest {
                     URI.create(scheme + "://127.0.0.1:1/hook"), new TreeMap<>(), BuiltInTemplate.TEXT);
             CompletableFuture<Receipt> receipt = CompletableFuture.supplyAsync(() -> send(webhook), requests);
             proxy.setSoTimeout(30_000);
-            try (Socket client = proxy.accept()) {
-                BufferedReader in =
-                        new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
-                assertThat(in.lines().takeWhile(line -> !line.isEmpty()))
-                        .contains(requestLine, "Proxy-Authorization: Basic cm90YTpzZWNyZXQ=");
-                client.getOutputStream()
-                        .write("HTTP/1.1 407 No\r\nProxy-Authenticate: Basic realm=\"p\"\r\nContent-Length: 0\r\n\r\n"
-                                .getBytes(StandardCharsets.UTF_8));
-
-                assertThat(receipt.join())
-                        .isEqualTo(new Receipt(
-                                false,
-                                true,
-                                Duration.ZERO,
-                                "answered with status 407 (through the proxy " + address + ")"));
+            if (scheme.equals("https")) {
+                assertThat(refuse(proxy))
+                        .contains(requestLine)
+                        .noneMatch(line -> line.startsWith("Proxy-Authorization"));
             }
+            assertThat(refuse(proxy)).contains(requestLine, "Proxy-Authorization: Basic cm90YTpzZWNyZXQ=");
+
+            assertThat(receipt.join().again()).isTrue();
+            assertThat(receipt.join().said()).contains(said).endsWith(" (through the proxy " + address + ")");
+        }
+    }
+
+    /** Asks the next client for credentials, and returns the head of its request. */
+    private static List<String> refuse(ServerSocket proxy) throws IOException {
+        try (Socket client = proxy.accept()) {
+            BufferedReader in =
+                    new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
+            List<String> head = in.lines().takeWhile(line -> !line.isEmpty()).toList();
+            client.getOutputStream()
+                    .write(
+                            "HTTP/1.1 407 No\r\nProxy-Authenticate: Basic realm=\"p\"\r\nConnection: close\r\nContent-Length: 0\r\n\r\n"
+                                    .getBytes(StandardCharsets.UTF_8));
+            in.transferTo(Writer.nullWriter());
+            return head;
         }
     }
 }

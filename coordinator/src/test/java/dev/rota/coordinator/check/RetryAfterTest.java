@@ -2,9 +2,7 @@ package dev.rota.coordinator.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.http.HttpHeaders;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,8 +23,7 @@ class RetryAfterTest {
             soon                             | ''                            | 0
             """)
     void readsSecondsAndDates(String value, String date, long seconds) {
-        HttpHeaders headers =
-                HttpHeaders.of(Map.of("Retry-After", List.of(value), "Date", List.of(date)), (name, text) -> true);
+        Map<String, String> headers = Map.of("Retry-After", value, "Date", date);
 
         assertThat(RetryAfter.delay(headers, Instant.parse("2027-09-05T08:00:00Z")))
                 .hasSeconds(seconds);

@@ -1,13 +1,12 @@
 package dev.rota.internal.release;
 
+import dev.rota.net.HttpCall;
 import dev.rota.net.ProxySettings;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.Authenticator;
 import java.net.HttpURLConnection;
-import java.net.PasswordAuthentication;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
@@ -22,7 +21,6 @@ import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** Downloads a file over HTTP. The caller verifies its content. */
 public final class Download {
@@ -34,10 +32,6 @@ public final class Download {
     private static final int MAX_REDIRECTS = 5;
     private static final int PIECE = 1 << 18;
     private static final Pattern NEXT = Pattern.compile("<([^>]*)>[^<]*?;\\s*rel=\"?next\\b");
-
-    static {
-        ProxySettings.allowTunnelAuthentication();
-    }
 
     private Download() {}
 
@@ -126,9 +120,8 @@ public final class Download {
         URI at = url;
         for (int i = 0; i <= MAX_REDIRECTS; i++) {
             ProxySettings.Route route = proxies.route(at);
-            HttpURLConnection connection = connection(at, route);
-            connection.setRequestMethod(method);
-            headers.apply(at).forEach(connection::setRequestProperty);
+            HttpURLConnection connection =
+                    new HttpCall(method, at, headers.apply(at), route, CONNECT_LIMIT).stream(STALL_LIMIT);
             try {
                 int status = connection.getResponseCode();
                 String location = connection.getHeaderField("Location");
@@ -142,36 +135,6 @@ public final class Download {
             }
         }
         throw new IOException("more than " + MAX_REDIRECTS + " redirects");
-    }
-
-    private static HttpURLConnection connection(URI url, ProxySettings.Route route) throws IOException {
-        HttpURLConnection connection = (HttpURLConnection) url.toURL().openConnection(route.proxy());
-        connection.setConnectTimeout((int) CONNECT_LIMIT.toMillis());
-        connection.setReadTimeout((int) STALL_LIMIT.toMillis());
-        connection.setInstanceFollowRedirects(false);
-        if (url.getScheme().equalsIgnoreCase("http")) {
-            route.authorization().ifPresent(value -> connection.setRequestProperty("Proxy-Authorization", value));
-        } else if (route.credentials().isPresent()) {
-            // As a header, the credentials would travel through the tunnel to the server.
-            connection.setAuthenticator(new TunnelLogin(route.credentials().get()));
-        }
-        return connection;
-    }
-
-    /** Answers a proxy's challenge once. The JDK would repeat a wrong password 20 times, which locks accounts. */
-    private static final class TunnelLogin extends Authenticator {
-        private @Nullable PasswordAuthentication credentials;
-
-        TunnelLogin(PasswordAuthentication credentials) {
-            this.credentials = credentials;
-        }
-
-        @Override
-        protected @Nullable PasswordAuthentication getPasswordAuthentication() {
-            PasswordAuthentication answer = getRequestorType() == RequestorType.PROXY ? credentials : null;
-            credentials = null;
-            return answer;
-        }
     }
 
     private static String reason(IOException e) {

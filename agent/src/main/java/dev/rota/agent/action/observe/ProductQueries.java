@@ -3,7 +3,7 @@ package dev.rota.agent.action.observe;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ContainerAddress;
 import dev.rota.agent.action.api.Deadline;
-import dev.rota.agent.action.api.HttpClient;
+import dev.rota.agent.action.api.HttpRequests;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.ComposeCall;
@@ -15,6 +15,7 @@ import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.Version;
 import dev.rota.contract.Work;
+import dev.rota.net.HttpCall;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;
@@ -291,10 +292,10 @@ public final class ProductQueries {
     private QueryResult http(Work.Http request, Duration limit) {
         String name = request.method() + " " + request.url() + " ";
         try {
-            HttpClient.Answer answer = HttpClient.send(ContainerAddress.resolve(request, context), limit);
+            HttpCall.Response answer = HttpRequests.send(ContainerAddress.resolve(request, context), limit);
             return new QueryResult(
                     answer.body(),
-                    HttpClient.refusal(request, answer),
+                    HttpRequests.refusal(request, answer),
                     answer.truncated(),
                     answer.status() >= HttpURLConnection.HTTP_BAD_REQUEST);
         } catch (IOException e) {

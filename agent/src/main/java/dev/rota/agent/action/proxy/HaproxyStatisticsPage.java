@@ -1,9 +1,10 @@
 package dev.rota.agent.action.proxy;
 
 import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.agent.action.api.HttpClient;
+import dev.rota.agent.action.api.HttpRequests;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Work;
+import dev.rota.net.HttpCall;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -56,14 +57,17 @@ final class HaproxyStatisticsPage implements HaproxyAdmin {
     private void submit(String backend, String server, String action) throws ActionFailure {
         String form = "s=" + URLEncoder.encode(server, StandardCharsets.UTF_8) + "&action=" + action + "&b="
                 + URLEncoder.encode(backend, StandardCharsets.UTF_8);
-        if (send("POST", url, Optional.of(form), 303).location().contains(";st=DENY")) {
+        if (send("POST", url, Optional.of(form), 303)
+                .headers()
+                .getOrDefault("Location", "")
+                .contains(";st=DENY")) {
             throw failure(
                     StepCode.UNEXPECTED_OUTPUT,
                     "refused '" + action + "' for " + backend + "/" + server + "; it needs 'stats admin'");
         }
     }
 
-    private HttpClient.Answer send(String method, String target, Optional<String> form, int expected)
+    private HttpCall.Response send(String method, String target, Optional<String> form, int expected)
             throws ActionFailure {
         Map<String, String> headers = new HashMap<>();
         if (form.isPresent()) {
@@ -73,7 +77,7 @@ final class HaproxyStatisticsPage implements HaproxyAdmin {
             headers.put("Authorization", authorization);
         }
         try {
-            HttpClient.Answer answer = HttpClient.send(
+            HttpCall.Response answer = HttpRequests.send(
                     new Work.Http(method, target, form, headers, List.of(), List.of(), List.of()), LIMIT);
             if (answer.status() != expected) {
                 throw failure(

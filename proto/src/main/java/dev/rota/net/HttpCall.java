@@ -1,0 +1,157 @@
+package dev.rota.net;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Authenticator;
+import java.net.HttpURLConnection;
+import java.net.PasswordAuthentication;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
+
+/** One HTTP request on a connection of its own, without redirects. Every request of Rota's programs is one of these. */
+public final class HttpCall {
+    static {
+        // The JDK reads these once. It would otherwise resend a POST when the connection breaks.
+        System.setProperty("sun.net.http.retryPost", "false");
+        // It would reuse a connection that the server is about to close without announcing it.
+        System.setProperty("http.keepAlive", "false");
+        // It would silently drop Host, Origin, Via and other restricted headers.
+        System.setProperty("sun.net.http.allowRestrictedHeaders", "true");
+        // It would not send a password to the proxy for https.
+        System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
+    }
+
+    private final HttpURLConnection connection;
+
+    /**
+     * Prepares a request to an http or https URL, and sends nothing yet.
+     *
+     * @throws IllegalArgumentException if a header is invalid; the message quotes it
+     */
+    public HttpCall(
+            String method, URI url, Map<String, String> headers, ProxySettings.Route route, Duration connectLimit)
+            throws IOException {
+        connection = (HttpURLConnection) url.toURL().openConnection(route.proxy());
+        connection.setConnectTimeout(millis(connectLimit));
+        connection.setInstanceFollowRedirects(false);
+        connection.setRequestMethod(method);
+        connection.setRequestProperty("Connection", "close");
+        headers.forEach(connection::setRequestProperty);
+        if (url.getScheme().equalsIgnoreCase("http")) {
+            route.authorization().ifPresent(value -> connection.setRequestProperty("Proxy-Authorization", value));
+        } else {
+            // As a header, the credentials would travel through the tunnel to the server.
+            route.credentials().map(TunnelLogin::new).ifPresent(connection::setAuthenticator);
+        }
+    }
+
+    /** A response; {@code truncated} if its body was cut off. The names of its headers match in any case. */
+    public record Response(int status, Map<String, String> headers, String body, boolean truncated) {}
+
+    /** Verifies an https server with these sockets instead of Java's trust store. */
+    public void trust(SSLSocketFactory sockets) {
+        if (connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(sockets);
+        }
+    }
+
+    /** The connection, for a response of any length. Reading fails if nothing arrives for {@code stallLimit}. */
+    public HttpURLConnection stream(Duration stallLimit) {
+        connection.setReadTimeout(millis(stallLimit));
+        return connection;
+    }
+
+    /**
+     * Sends the request, and reads at most {@code maxBytes} of the response as UTF-8.
+     *
+     * @throws IOException if no response arrives within {@code limit}; {@link java.net.ConnectException} if nothing was sent
+     */
+    public Response send(Optional<String> body, Duration limit, int maxBytes) throws IOException {
+        long end = System.nanoTime() + limit.toNanos();
+        connection.setReadTimeout(millis(limit));
+        try {
+            if (body.isPresent()) {
+                write(body.get().getBytes(StandardCharsets.UTF_8));
+            }
+            int status = connection.getResponseCode();
+            @Nullable InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
+            byte[] bytes = stream == null ? new byte[0] : read(stream, maxBytes, end);
+            boolean truncated = bytes.length > maxBytes;
+            boolean hasBody = stream != null && status != 204 && status != 304;
+            long announced = connection.getContentLengthLong();
+            if (hasBody && !truncated && bytes.length < announced) {
+                throw new IOException("the response ended after " + bytes.length + " of " + announced + " bytes");
+            }
+            String text = new String(bytes, 0, Math.min(bytes.length, maxBytes), StandardCharsets.UTF_8);
+            return new Response(status, headers(), text, truncated);
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    /** The JDK never resends a streamed request, but drops the body of a 401 to one. A POST is not resent anyway. */
+    private void write(byte[] body) throws IOException {
+        connection.setDoOutput(true);
+        if (connection.getRequestProperty("Transfer-Encoding") != null) {
+            connection.setChunkedStreamingMode(0);
+        } else if (!connection.getRequestMethod().equals("POST")) {
+            connection.setFixedLengthStreamingMode(body.length);
+        }
+        try (OutputStream out = connection.getOutputStream()) {
+            out.write(body);
+        }
+    }
+
+    private static byte[] read(InputStream in, int maxBytes, long end) throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        byte[] buffer = new byte[8192];
+        try (in) {
+            for (int n; body.size() <= maxBytes && (n = in.read(buffer)) >= 0; ) {
+                body.write(buffer, 0, n);
+                if (System.nanoTime() - end > 0) {
+                    throw new SocketTimeoutException("timed out reading the response");
+                }
+            }
+        }
+        return body.toByteArray();
+    }
+
+    private Map<String, String> headers() {
+        Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        // Field 0 is the status line.
+        for (int i = 1; connection.getHeaderFieldKey(i) != null; i++) {
+            headers.put(connection.getHeaderFieldKey(i), connection.getHeaderField(i));
+        }
+        return headers;
+    }
+
+    private static int millis(Duration duration) {
+        return (int) Math.max(1, Math.min(duration.toMillis(), Integer.MAX_VALUE));
+    }
+
+    /** Answers a proxy's challenge once. The JDK would repeat a wrong password 20 times, which locks accounts. */
+    private static final class TunnelLogin extends Authenticator {
+        private @Nullable PasswordAuthentication credentials;
+
+        TunnelLogin(PasswordAuthentication credentials) {
+            this.credentials = credentials;
+        }
+
+        @Override
+        protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+            PasswordAuthentication answer = getRequestorType() == RequestorType.PROXY ? credentials : null;
+            credentials = null;
+            return answer;
+        }
+    }
+}
