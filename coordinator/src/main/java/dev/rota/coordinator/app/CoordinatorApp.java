@@ -45,6 +45,7 @@ import dev.rota.coordinator.web.ConsoleServices;
 import dev.rota.coordinator.web.ReportRenderer;
 import dev.rota.coordinator.web.oidc.AccountRenewals;
 import dev.rota.coordinator.web.oidc.IdentityProvider;
+import dev.rota.net.ProxySettings;
 import io.grpc.BindableService;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -175,7 +176,7 @@ public final class CoordinatorApp implements AutoCloseable {
                 coordinator,
                 coordinator.startReleases(published, catalogue, peers::notes, operations, watchers),
                 watchers);
-        IdentityProvider provider = new IdentityProvider(config.oidc());
+        IdentityProvider provider = new IdentityProvider(config.oidc(), new ProxySettings(System.getenv()));
         coordinator.onTick(
                 new AccountRenewals(
                         provider,

@@ -46,6 +46,7 @@ import dev.rota.coordinator.web.ConsoleHandler;
 import dev.rota.coordinator.web.ConsoleServices;
 import dev.rota.coordinator.web.ReportRenderer;
 import dev.rota.coordinator.web.oidc.IdentityProvider;
+import dev.rota.net.ProxySettings;
 import dev.rota.wire.operator.v1.AddFreezeRequest;
 import dev.rota.wire.operator.v1.AddWindowRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
@@ -164,7 +165,7 @@ final class ClusterRightsTest {
                 new AuditService(gate, c.stateReader(), c.members(), recorder),
                 new ConsoleQueries(gate, c.stateReader(), c.config(), shop.catalogue(), c.clock()),
                 new SessionService(gate, c.stateReader(), c.proposer(), c.members(), c.clock()),
-                new IdentityProvider(Optional.empty()),
+                new IdentityProvider(Optional.empty(), new ProxySettings(Map.of())),
                 new AuditTrail(recorder, c.stateReader()),
                 c.members(),
                 c.clock());

@@ -17,6 +17,7 @@ import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.oauth2.sdk.util.URLUtils;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -43,7 +44,7 @@ final class MockProvider implements AutoCloseable {
         NONE
     }
 
-    private final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    private final HttpServer server;
     private final RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
     private final RSAKey otherKey = new RSAKeyGenerator(2048).keyID("1").generate();
     private volatile Map<String, List<String>> asked = Map.of();
@@ -58,6 +59,11 @@ final class MockProvider implements AutoCloseable {
     private final Set<String> refreshTokens = ConcurrentHashMap.newKeySet();
 
     MockProvider() throws IOException, JOSEException {
+        this(HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0));
+    }
+
+    MockProvider(HttpServer server) throws JOSEException {
+        this.server = server;
         server.createContext(
                 "/.well-known/openid-configuration", exchange -> send(exchange, 200, """
     {"issuer": "%1$s", "authorization_endpoint": "%1$s/authorize", "token_endpoint": "%1$s/token", "jwks_uri": "%1$s/keys",
@@ -69,7 +75,8 @@ final class MockProvider implements AutoCloseable {
     }
 
     String issuer() {
-        return "http://127.0.0.1:" + server.getAddress().getPort();
+        return (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:"
+                + server.getAddress().getPort();
     }
 
     /** Signs the person in, and returns the address that the browser is sent back to. */

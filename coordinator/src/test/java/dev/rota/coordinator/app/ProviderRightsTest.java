@@ -28,6 +28,7 @@ import dev.rota.coordinator.service.request.ScriptRequests;
 import dev.rota.coordinator.web.oidc.AccountRenewals;
 import dev.rota.coordinator.web.oidc.IdentityProvider;
 import dev.rota.coordinator.web.oidc.SignInAttempt;
+import dev.rota.net.ProxySettings;
 import dev.rota.wire.operator.v1.AddWindowRequest;
 import dev.rota.wire.operator.v1.RevokeIdentityRequest;
 import dev.rota.wire.operator.v1.RunScriptRequest;
@@ -60,7 +61,7 @@ final class ProviderRightsTest {
         shop = new Shop(directory);
         Coordinator c = shop.coordinator();
         await().until(() -> c.members().featureLevel() == FeatureLevel.SUPPORTED);
-        provider = new IdentityProvider(settings("operator:chat"));
+        provider = new IdentityProvider(settings("operator:chat"), new ProxySettings(Map.of()));
         RequestGate gate = new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), Runnable::run);
         sessions = new SessionService(gate, c.stateReader(), c.proposer(), c.members(), c.clock());
         scripts = new StandingScripts(c.stateReader(), c.config(), c.proposer(), c.clock());

@@ -201,12 +201,11 @@ class ExternalNotificationTransportTest {
                     URI.create(scheme + "://127.0.0.1:1/hook"), new TreeMap<>(), BuiltInTemplate.TEXT);
             CompletableFuture<Receipt> receipt = CompletableFuture.supplyAsync(() -> send(webhook), requests);
             proxy.setSoTimeout(30_000);
+            String credentials = "Proxy-Authorization: Basic cm90YTpzZWNyZXQ=";
             if (scheme.equals("https")) {
-                assertThat(refuse(proxy))
-                        .contains(requestLine)
-                        .noneMatch(line -> line.startsWith("Proxy-Authorization"));
+                assertThat(refuse(proxy)).contains(requestLine).noneMatch(credentials::equalsIgnoreCase);
             }
-            assertThat(refuse(proxy)).contains(requestLine, "Proxy-Authorization: Basic cm90YTpzZWNyZXQ=");
+            assertThat(refuse(proxy)).contains(requestLine).anyMatch(credentials::equalsIgnoreCase);
 
             assertThat(receipt.join().again()).isTrue();
             assertThat(receipt.join().said()).contains(said).endsWith(" (through the proxy " + address + ")");

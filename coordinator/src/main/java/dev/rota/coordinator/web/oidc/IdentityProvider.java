@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.access.ProviderNames;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.RoleGrant;
 import dev.rota.coordinator.service.console.Person;
+import dev.rota.net.ProxySettings;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Collection;
@@ -30,9 +31,11 @@ public final class IdentityProvider {
     /** A provider that hangs must not occupy the threads that serve the other sessions. */
     private final Semaphore calls = new Semaphore(4);
 
+    private final ProxySettings proxies;
     private volatile Optional<ProviderSettings> settings;
 
-    public IdentityProvider(Optional<ProviderSettings> settings) {
+    public IdentityProvider(Optional<ProviderSettings> settings, ProxySettings proxies) {
+        this.proxies = proxies;
         this.settings = settings;
     }
 
@@ -140,7 +143,7 @@ public final class IdentityProvider {
             throw new Refusal(Refusal.Kind.UNAVAILABLE, "too many sign-ins are waiting for the identity provider");
         }
         try {
-            return call.with(new ProviderClient(current));
+            return call.with(new ProviderClient(current, proxies));
         } catch (BadJOSEException | JOSEException e) {
             Refusal refusal = denied("the identity provider's answer was not accepted: " + printable(e.getMessage()));
             refusal.initCause(e);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.web.oidc;
 
+import com.google.common.collect.Maps;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -40,23 +41,28 @@ import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
 import dev.rota.coordinator.config.ProviderSettings;
+import dev.rota.net.HttpCall;
+import dev.rota.net.ProxySettings;
 import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Speaks the authorization code flow with PKCE. It caches nothing, so a provider may change its keys at any time. */
-record ProviderClient(ProviderSettings settings) {
-    private static final int TIMEOUT_MS = 5000;
+record ProviderClient(ProviderSettings settings, ProxySettings proxies) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int MAX_BYTES = 1 << 20;
 
     /** Only a key of the provider proves a token. The client's secret is also known to Rota's hosts. */
     private static final Set<JWSAlgorithm> ALGORITHMS = JWSAlgorithm.Family.SIGNATURE;
@@ -230,13 +236,23 @@ record ProviderClient(ProviderSettings settings) {
     }
 
     private HTTPResponse send(HTTPRequest request) throws IOException {
-        request.setConnectTimeout(TIMEOUT_MS);
-        request.setReadTimeout(TIMEOUT_MS);
-        request.setFollowRedirects(false);
+        URI url = request.getURI();
+        // Without TLS, the provider is on this host, and a proxy would see the secrets.
+        ProxySettings.Route route = url.getScheme().equals("https") ? proxies.route(url) : ProxySettings.Route.DIRECT;
+        Map<String, String> headers = Maps.transformValues(request.getHeaderMap(), values -> String.join(", ", values));
+        HttpCall call = new HttpCall(request.getMethod().name(), url, headers, route, TIMEOUT);
         if (!settings.trusted().isEmpty()) {
-            request.setSSLSocketFactory(trusting(settings.trusted()));
+            call.trust(trusting(settings.trusted()));
         }
-        return request.send();
+        try {
+            HttpCall.Response answer = call.send(Optional.ofNullable(request.getBody()), TIMEOUT, MAX_BYTES);
+            HTTPResponse response = new HTTPResponse(answer.status());
+            answer.headers().forEach(response::setHeader);
+            response.setBody(answer.body());
+            return response;
+        } catch (IOException e) {
+            throw new IOException(e + route.suffix(), e);
+        }
     }
 
     private static SSLSocketFactory trusting(List<X509Certificate> authorities) throws IOException {
