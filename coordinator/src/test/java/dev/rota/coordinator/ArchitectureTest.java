@@ -30,6 +30,7 @@ import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.service.OperatorWiring;
 import dev.rota.input.EncodedText;
 import dev.rota.internal.CopyFacts;
+import dev.rota.internal.Labelled;
 import dev.rota.internal.Markup;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.internal.release.ImageNames;
@@ -110,7 +111,7 @@ class ArchitectureTest {
                             ImageTag.class,
                             ComposeProducts.class,
                             Markup.class))
-                    .or(belongToAnyOf(EncodedText.class))
+                    .or(belongToAnyOf(EncodedText.class, Labelled.class))
                     .or(resideInAnyPackage(PARSING))
                     .or(resideInAPackage("org.dmfs..")));
 

@@ -3,6 +3,7 @@ package dev.rota.agent.app;
 import dev.rota.agent.config.NodeFile;
 import dev.rota.agent.config.Settings;
 import dev.rota.contract.yaml.ConfigException;
+import dev.rota.internal.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ final class AgentGroup {
                 if (!members.containsKey(file)) {
                     Member member = new Member(file);
                     members.put(file, member);
-                    Wiring.daemon(member, "node").start();
+                    DaemonThreads.start("node", member);
                 }
             }
         } catch (IOException e) {

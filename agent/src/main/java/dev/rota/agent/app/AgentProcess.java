@@ -16,6 +16,7 @@ import dev.rota.agent.link.CoordinatorLink;
 import dev.rota.agent.link.TestAccountRequests;
 import dev.rota.agent.link.TlsChannels;
 import dev.rota.file.DurableFiles;
+import dev.rota.internal.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -59,7 +60,7 @@ final class AgentProcess {
                 Wiring.coordinators(settings),
                 channels,
                 terms,
-                Executors.newSingleThreadScheduledExecutor(r -> Wiring.daemon(r, "link")),
+                Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("link")),
                 new SplittableRandom());
         StepTargets subjects = Wiring.subjects(settings, link.artifacts());
         for (Settings before : replaced) {

@@ -13,6 +13,7 @@ import dev.rota.agent.link.TlsChannels;
 import dev.rota.contract.Recipe;
 import dev.rota.enrollment.IdentityFiles;
 import dev.rota.file.DurableFiles;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.internal.KnownCoordinators;
 import java.io.IOException;
 import java.time.Clock;
@@ -42,14 +43,8 @@ final class Wiring {
                 IDLE_SECONDS,
                 TimeUnit.SECONDS,
                 new SynchronousQueue<>(),
-                r -> daemon(r, "look"),
+                DaemonThreads.factory("look"),
                 new ThreadPoolExecutor.CallerRunsPolicy());
-    }
-
-    static Thread daemon(Runnable work, String name) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        return thread;
     }
 
     static IdentityFiles identity(Settings settings) {
@@ -68,13 +63,13 @@ final class Wiring {
 
     /** Renews the certificate in the background until the returned thread is interrupted. */
     static Thread startRenewal(Supplier<Settings> settings) {
-        Thread thread = daemon(
+        Thread thread = DaemonThreads.thread(
+                "renewal",
                 new CertificateRenewal(
                         () -> identity(settings.get()),
                         () -> coordinators(settings.get()).all(),
                         Wiring::channels,
-                        Clock.systemUTC()),
-                "renewal");
+                        Clock.systemUTC()));
         thread.start();
         return thread;
     }

@@ -2,6 +2,7 @@ package dev.rota.agent.exec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.rota.internal.DaemonThreads;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ public final class WorkerProcess {
                 process.inputReader(UTF_8).lines().forEach(lines);
                 return process.waitFor();
             });
-            startDaemon(exit, "worker-output");
+            DaemonThreads.start("worker-output", exit);
             return exit.get();
         } catch (ExecutionException e) {
             throw new IOException("cannot read the output of the worker process: " + e.getMessage(), e);
@@ -102,22 +103,14 @@ public final class WorkerProcess {
     /** Called by the worker. It polls, because a thread blocked on a pipe delays the exit of a JVM by 300 ms. */
     public static void endWithParent() {
         long agent = Long.getLong(PARENT, 0);
-        startDaemon(
-                () -> {
-                    while (ProcessHandle.current()
-                            .parent()
-                            .filter(parent -> parent.pid() == agent)
-                            .isPresent()) {
-                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PARENT_POLL_MS));
-                    }
-                    Runtime.getRuntime().halt(1);
-                },
-                "parent-watch");
-    }
-
-    private static void startDaemon(Runnable work, String name) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("parent-watch", () -> {
+            while (ProcessHandle.current()
+                    .parent()
+                    .filter(parent -> parent.pid() == agent)
+                    .isPresent()) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PARENT_POLL_MS));
+            }
+            Runtime.getRuntime().halt(1);
+        });
     }
 }

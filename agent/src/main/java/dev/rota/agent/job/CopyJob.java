@@ -12,6 +12,7 @@ import dev.rota.agent.step.Verdict;
 import dev.rota.contract.Phase;
 import dev.rota.contract.StepCode;
 import dev.rota.internal.CopyFacts;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.internal.NoticeFacts;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.CopyOrder;
@@ -82,8 +83,7 @@ record CopyJob(
             }
             return null;
         });
-        Thread worker = new Thread(work, "copy");
-        worker.setDaemon(true);
+        Thread worker = DaemonThreads.thread("copy", work);
         worker.start();
         try {
             while (!finishes(work)) {

@@ -36,6 +36,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
 import dev.rota.file.DurableFiles;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.wire.agent.v1.EndWait;
 import dev.rota.wire.agent.v1.Prefetch;
 import dev.rota.wire.agent.v1.RunStep;
@@ -302,8 +303,7 @@ public final class JobManager implements AutoCloseable {
     }
 
     private void start(JobId id, JobDirectory directory) {
-        Thread worker = new Thread(() -> work(id, directory), "step " + id);
-        worker.setDaemon(true);
+        Thread worker = DaemonThreads.thread("step " + id, () -> work(id, directory));
         workers.put(id, worker);
         worker.start();
     }

@@ -15,6 +15,7 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Text;
 import dev.rota.contract.yaml.Problems;
 import dev.rota.file.DurableFiles;
+import dev.rota.internal.DaemonThreads;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -183,9 +184,7 @@ public final class NodeParameters {
                 failure = discover(query, context);
                 return failure;
             });
-            Thread thread = new Thread(task, "discovery");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("discovery", task);
             attempt = task;
         }
         return attempt;

@@ -11,6 +11,7 @@ import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Values;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
@@ -64,8 +65,7 @@ final class Prefetcher {
             return;
         }
         stop();
-        Thread thread = new Thread(work, "prefetch");
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.thread("prefetch", work);
         running = Optional.of(new Running(artifact.sha256(), stages, thread));
         thread.start();
     }

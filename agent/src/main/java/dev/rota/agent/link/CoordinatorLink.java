@@ -11,6 +11,7 @@ import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.replaced.ReplacedDataRequests;
 import dev.rota.agent.job.store.RevokedNodes;
 import dev.rota.agent.job.store.TermStore;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.internal.KnownCoordinators;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CoordinatorAddresses;
@@ -440,11 +441,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
                         .setRoundTripMs((int) roundTripMs)
                         .setOtherCoordinatorsUnreachable(failover.unreachable()))
                 .build());
-        failover.poll(task -> {
-            Thread probe = new Thread(task, "failover-probe");
-            probe.setDaemon(true);
-            probe.start();
-        });
+        failover.poll(task -> DaemonThreads.start("failover-probe", task));
     }
 
     private void resend(JobManager steps) {

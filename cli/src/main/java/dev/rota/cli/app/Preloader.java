@@ -2,6 +2,7 @@ package dev.rota.cli.app;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.rota.cli.client.NettyClientFactory;
+import dev.rota.internal.DaemonThreads;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -29,9 +30,7 @@ final class Preloader implements Runnable {
                 && !List.of(arguments).contains("--help");
         Preloader preloader = new Preloader(remote);
         if (remote) {
-            Thread thread = new Thread(preloader, "rota-preload");
-            thread.setDaemon(true);
-            thread.start();
+            DaemonThreads.start("rota-preload", preloader);
         }
         return preloader;
     }

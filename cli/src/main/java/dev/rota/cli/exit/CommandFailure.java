@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Ends a command: one sentence for the operator, hints on what to do next, and the exit code. */
 public final class CommandFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
 
     private final ExitCode exitCode;
     private final String rotaCode;

@@ -45,6 +45,7 @@ import dev.rota.coordinator.web.ConsoleServices;
 import dev.rota.coordinator.web.ReportRenderer;
 import dev.rota.coordinator.web.oidc.AccountRenewals;
 import dev.rota.coordinator.web.oidc.IdentityProvider;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.net.ProxySettings;
 import io.grpc.BindableService;
 import java.io.IOException;
@@ -147,7 +148,7 @@ public final class CoordinatorApp implements AutoCloseable {
         AuditWiring audit = new AuditWiring(coordinator, logs);
         coordinator.start();
 
-        ExecutorService watchers = Executors.newCachedThreadPool(CoordinatorApp::watcher);
+        ExecutorService watchers = Executors.newCachedThreadPool(DaemonThreads.factory("rota-watchers"));
         resources.add(watchers::shutdownNow);
         PeerAddresses addresses = new PeerAddresses(config, directory, journal, coordinator.members());
         PeerWiring peers = PeerWiring.start(config, coordinator, addresses, artifacts, watchers, clock, resources);
@@ -209,12 +210,6 @@ public final class CoordinatorApp implements AutoCloseable {
         MetricsWiring.start(config, coordinator, console, resources);
         return new CoordinatorApp(
                 resources, server, new ConfigReloader(config, coordinator, messenger, provider), console);
-    }
-
-    private static Thread watcher(Runnable task) {
-        Thread thread = new Thread(task, "rota-watchers");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** Applies the file's reloadable settings and the recipes, or nothing; the log and {@code rota doctor} report a failure. */

@@ -18,6 +18,7 @@ import dev.rota.coordinator.runtime.catalogue.MajorityReplication;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.notification.BacklogReplicator;
 import dev.rota.coordinator.runtime.quorum.PeerMonitor;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.wire.peer.v1.Description;
 import java.io.IOException;
 import java.util.List;
@@ -121,7 +122,8 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
 
     /** A thread for periodic calls to other coordinators. */
     static ScheduledExecutorService thread(ResourceStack resources) {
-        ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(PeerWiring::daemon);
+        ScheduledExecutorService thread =
+                Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("rota-peers"));
         resources.add(thread::shutdownNow);
         return thread;
     }
@@ -138,11 +140,5 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
                 seconds,
                 seconds,
                 TimeUnit.SECONDS);
-    }
-
-    private static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task, "rota-peers");
-        thread.setDaemon(true);
-        return thread;
     }
 }

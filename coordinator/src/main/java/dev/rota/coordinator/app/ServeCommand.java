@@ -5,6 +5,7 @@ import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.input.ReloadSignal;
+import dev.rota.internal.DaemonThreads;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -39,9 +40,7 @@ final class ServeCommand implements Callable<Integer> {
         CompletableFuture<Throwable> fatal = new CompletableFuture<>();
         try (CoordinatorApp app = CoordinatorApp.start(config, fatal::complete)) {
             Runtime.getRuntime().addShutdownHook(new Thread(app::close, "rota-stop"));
-            Thread reloads = new Thread(() -> reload(signal, app), "rota-reload");
-            reloads.setDaemon(true);
-            reloads.start();
+            DaemonThreads.start("rota-reload", () -> reload(signal, app));
             Throwable cause = fatal.join();
             spec.commandLine()
                     .getErr()

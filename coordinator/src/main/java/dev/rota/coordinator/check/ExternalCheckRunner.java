@@ -3,9 +3,11 @@ package dev.rota.coordinator.check;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.coordinator.port.check.ExternalChecks;
+import dev.rota.internal.DaemonThreads;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -14,17 +16,13 @@ import java.util.function.Consumer;
 public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable {
     private static final int THREADS_MAX = 32;
 
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            0, THREADS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), ExternalCheckRunner::thread);
-    private final BackgroundRequests web = new BackgroundRequests(ExternalCheckRunner::thread);
+    private static final ThreadFactory FACTORY = DaemonThreads.factory("rota-checks");
+
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(0, THREADS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), FACTORY);
+    private final BackgroundRequests web = new BackgroundRequests(FACTORY);
     private final HttpCheck http = new HttpCheck(web);
     private final PrometheusCheck prometheus = new PrometheusCheck(web);
-
-    private static Thread thread(Runnable task) {
-        Thread thread = new Thread(task, "rota-checks");
-        thread.setDaemon(true);
-        return thread;
-    }
 
     @Override
     public void ask(Check check, Duration timeout, Consumer<CheckResult> answer) {

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.port.notification.NotificationTransport;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.net.HttpCall;
 import dev.rota.net.ProxySettings;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -28,12 +30,14 @@ import java.util.function.Consumer;
 public final class ExternalNotificationTransport implements NotificationTransport, AutoCloseable {
     /** Exceeds the maximum number of targets, each of which receives one notification at a time. */
     private static final int THREADS_MAX = 64;
+
+    private static final ThreadFactory FACTORY = DaemonThreads.factory("rota-messenger");
     /** The transient 4xx statuses. Any other 4xx status means that a retry would be rejected too. */
     private static final Set<Integer> MAY_PASS = Set.of(407, 408, 425, 429);
 
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            0, THREADS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), ExternalNotificationTransport::thread);
-    private final BackgroundRequests web = new BackgroundRequests(ExternalNotificationTransport::thread);
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(0, THREADS_MAX, 30, TimeUnit.SECONDS, new SynchronousQueue<>(), FACTORY);
+    private final BackgroundRequests web = new BackgroundRequests(FACTORY);
     private final ProxySettings proxies;
 
     /** Uses the proxies of this process's environment. */
@@ -44,12 +48,6 @@ public final class ExternalNotificationTransport implements NotificationTranspor
     /** Sends webhooks through these proxies. */
     public ExternalNotificationTransport(ProxySettings proxies) {
         this.proxies = proxies;
-    }
-
-    private static Thread thread(Runnable task) {
-        Thread thread = new Thread(task, "rota-messenger");
-        thread.setDaemon(true);
-        return thread;
     }
 
     @Override

@@ -139,7 +139,7 @@ public final class JournalState {
         CoordinatorState after = storable(accepted.state());
         if (featureLevel < FeatureLevel.RELEASE_RECORDS
                 && !after.registry().releases().equals(ReleaseRecords.NONE)) {
-            after = after.with(after.registry().with(ReleaseRecords.NONE));
+            after = after.with(after.registry().withReleases(ReleaseRecords.NONE));
         }
         OutcomeRecord.Builder record = OutcomeRecord.newBuilder()
                 .setFormat(featureLevel)

@@ -62,25 +62,25 @@ final class RegistryCodec {
     static Registry apply(Registry before, RegistryChangeRecord change) {
         Registry after = before;
         if (change.hasAccess()) {
-            after = after.with(AccessCodec.apply(before.access(), change.getAccess()));
+            after = after.withAccess(AccessCodec.apply(before.access(), change.getAccess()));
         }
         if (change.hasInventory()) {
-            after = after.with(InventoryChangesCodec.apply(before.inventory(), change.getInventory()));
+            after = after.withInventory(InventoryChangesCodec.apply(before.inventory(), change.getInventory()));
         }
         if (change.hasAudit()) {
-            after = after.with(AuditCodec.apply(before.audit(), change.getAudit()));
+            after = after.withAudit(AuditCodec.apply(before.audit(), change.getAudit()));
         }
         if (change.hasApprovals()) {
-            after = after.with(AuditCodec.apply(before.approvals(), change.getApprovals()));
+            after = after.withApprovals(AuditCodec.apply(before.approvals(), change.getApprovals()));
         }
         if (change.hasReviews()) {
-            after = after.with(ReviewCodec.apply(before.reviews(), change.getReviews()));
+            after = after.withReviews(ReviewCodec.apply(before.reviews(), change.getReviews()));
         }
         if (change.hasRehearsals()) {
-            after = after.with(RehearsalCodec.apply(before.rehearsals(), change.getRehearsals()));
+            after = after.withRehearsals(RehearsalCodec.apply(before.rehearsals(), change.getRehearsals()));
         }
         if (change.hasConsole()) {
-            after = after.with(AccessCodec.apply(before.console(), change.getConsole()));
+            after = after.withConsole(AccessCodec.apply(before.console(), change.getConsole()));
         }
         if (change.hasHopFailures()) {
             after = after.withHopFailures(change.getHopFailures().getFailuresList().stream()
@@ -97,7 +97,7 @@ final class RegistryCodec {
         }
         Map<String, ReleaseWatch> watches = new TreeMap<>();
         change.getWatchesMap().forEach((cluster, watch) -> watches.put(cluster, decode(watch)));
-        return after.with(ReleaseRecordsCodec.apply(before.releases(), change))
+        return after.withReleases(ReleaseRecordsCodec.apply(before.releases(), change))
                 .withWatches(Deltas.apply(before.watches(), watches, change.getRemovedWatchesList()));
     }
 

@@ -1,28 +1,17 @@
 package dev.rota.coordinator.domain;
 
-import java.util.Arrays;
+import dev.rota.internal.Labelled;
 import java.util.Optional;
 
 /** The rollout mode: soft (node by node) or full stop. */
-public enum Mode {
+public enum Mode implements Labelled {
     /** Node by node; the service stays up. */
-    SOFT("soft"),
+    SOFT,
     /** Stop all, change all, start all. */
-    FULL_STOP("full-stop");
-
-    private final String label;
-
-    Mode(String label) {
-        this.label = label;
-    }
-
-    /** The name used on the command line and in reports. */
-    public String label() {
-        return label;
-    }
+    FULL_STOP;
 
     public static Optional<Mode> of(String label) {
-        return Arrays.stream(values()).filter(m -> m.label.equals(label)).findFirst();
+        return Labelled.find(values(), label);
     }
 
     public static Mode softIf(boolean soft) {

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.domain;
 
 import dev.rota.contract.StepCode;
+import dev.rota.internal.Labelled;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,22 +33,11 @@ public record StepReport(
     }
 
     /** How a step ended. */
-    public enum Outcome {
-        DONE("done"),
-        FAILED("failed"),
-        TIMED_OUT("timed-out"),
-        REFUSED("refused");
-
-        private final String label;
-
-        Outcome(String label) {
-            this.label = label;
-        }
-
-        /** The name used on the command line and in reports. */
-        public String label() {
-            return label;
-        }
+    public enum Outcome implements Labelled {
+        DONE,
+        FAILED,
+        TIMED_OUT,
+        REFUSED
     }
 
     /** The cause, if this version knows the code. */

@@ -1,12 +1,11 @@
 package dev.rota.coordinator.explain;
 
 import dev.rota.coordinator.rollout.state.RolloutState;
-import java.util.Arrays;
-import java.util.Locale;
+import dev.rota.internal.Labelled;
 import java.util.Optional;
 
 /** The subcommands of {@code rota rollouts} that answer a wait. */
-public enum ControlCommand {
+public enum ControlCommand implements Labelled {
     PAUSE("pause", ""),
     RESUME("resume", ""),
     CONFIRM("confirm", " --all"),
@@ -31,11 +30,7 @@ public enum ControlCommand {
 
     /** The command of the answer with that name. */
     public static Optional<ControlCommand> of(String label) {
-        return Arrays.stream(values()).filter(c -> c.label().equals(label)).findFirst();
-    }
-
-    public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Labelled.find(values(), label);
     }
 
     public boolean needsReason() {

@@ -53,14 +53,6 @@ public record RecipeStatus(boolean available, String differsOn, boolean supersed
                 + (available
                         ? "the rollout and its retries use the planned revision until you adopt the new one"
                         : "adopt it, or restore the old file and retry"));
-        return new WaitExplanation(
-                why.code(),
-                why.state(),
-                why.awaited(),
-                why.since(),
-                why.node(),
-                why.phase(),
-                evidence,
-                answers(s, why.answers()));
+        return why.withEvidence(evidence).withAnswers(answers(s, why.answers()));
     }
 }

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * Explains a rollout's wait: its cause, start time and evidence, and the commands that resolve it.
@@ -40,6 +41,7 @@ import java.util.stream.Stream;
  * @param code a stable code; empty if nothing is wrong
  * @param evidence oldest first
  */
+@Value.Builder
 public record WaitExplanation(
         String code,
         String state,
@@ -48,7 +50,8 @@ public record WaitExplanation(
         Optional<String> node,
         Optional<Phase> phase,
         List<String> evidence,
-        List<Answer> answers) {
+        List<Answer> answers)
+        implements WithWaitExplanation {
     public static final String PREPARED = "the restore is prepared, and clients can write until the rollout is resumed";
 
     /** The code of a rollout that waits for an agent that does not answer. */
@@ -79,17 +82,9 @@ public record WaitExplanation(
     }
 
     /** Puts these lines before its evidence. */
-    public WaitExplanation withEvidence(List<String> first) {
-        return new WaitExplanation(
-                code,
-                state,
-                awaited,
-                since,
-                node,
-                phase,
-                Stream.concat(first.stream().filter(line -> !evidence.contains(line)), evidence.stream())
-                        .toList(),
-                answers);
+    public WaitExplanation withEvidenceFirst(List<String> first) {
+        return withEvidence(Stream.concat(first.stream().filter(line -> !evidence.contains(line)), evidence.stream())
+                .toList());
     }
 
     /** Explains a rollout without considering the calendar. */
@@ -121,17 +116,11 @@ public record WaitExplanation(
         boolean alarm = why.code().isEmpty() && mixed.tooLong(now);
         List<String> evidence = new ArrayList<>(List.of(mixed.sentence(now)));
         evidence.addAll(why.evidence());
-        return new WaitExplanation(
-                alarm ? DiagnosticCode.MIXED_TOO_LONG.name() : why.code(),
-                why.state(),
-                new Awaited(
+        return why.withCode(alarm ? DiagnosticCode.MIXED_TOO_LONG.name() : why.code())
+                .withAwaited(new Awaited(
                         why.awaited().kind(),
-                        why.awaited().text() + (alarm ? "; the cluster has run two versions for too long" : "")),
-                why.since(),
-                why.node(),
-                why.phase(),
-                evidence,
-                why.answers());
+                        why.awaited().text() + (alarm ? "; the cluster has run two versions for too long" : "")))
+                .withEvidence(evidence);
     }
 
     private static WaitExplanation stalled(WaitExplanation why, Stall stall, String cause) {

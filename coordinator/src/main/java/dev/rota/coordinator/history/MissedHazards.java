@@ -127,7 +127,8 @@ public final class MissedHazards {
     /** The hop with the stricter of its stored rollback path and that of a changed recipe. */
     PlannedHop corrected(Plan plan, PlannedHop hop) {
         return revised(plan, hop)
-                .map(r -> hop.with(RollbackPaths.stricter(hop, r, hop.mode() == Mode.SOFT && !noLongerSoft(plan, hop))))
+                .map(r -> hop.withRollbackPath(
+                        RollbackPaths.stricter(hop, r, hop.mode() == Mode.SOFT && !noLongerSoft(plan, hop))))
                 .orElse(hop);
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.journal;
 
+import dev.rota.internal.DaemonThreads;
 import java.io.IOException;
 import java.net.Socket;
 import java.time.Duration;
@@ -22,11 +23,7 @@ final class HandshakeTimeouts implements AutoCloseable {
 
     HandshakeTimeouts(Duration limit) {
         this.limit = limit;
-        this.timer = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "journal-handshakes");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.timer = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory("journal-handshakes"));
         timer.setRemoveOnCancelPolicy(true);
     }
 

@@ -11,7 +11,6 @@ final class Proposals {
 
     /** A record was written, but it is unknown whether it will be committed. */
     static final class Undecided extends RuntimeException {
-        private static final long serialVersionUID = 1L;
 
         Undecided(Throwable cause) {
             super(String.valueOf(cause.getMessage()), cause);

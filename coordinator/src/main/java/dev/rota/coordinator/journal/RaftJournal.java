@@ -18,6 +18,7 @@ import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.JournalFullException;
 import dev.rota.coordinator.port.NotLeaderException;
+import dev.rota.internal.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -92,11 +93,7 @@ public final class RaftJournal implements Journal {
         this.limits = limits;
         this.disk = disk;
         this.overdue = new ResponseTimeouts(limits.appendTimeout());
-        this.events = Executors.newSingleThreadExecutor(task -> {
-            Thread thread = new Thread(task, "journal-events");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.events = Executors.newSingleThreadExecutor(DaemonThreads.factory("journal-events"));
     }
 
     /** The resources that exist between start and close. */

@@ -57,7 +57,7 @@ final class CatalogueEntries {
         return CoordinatorStateMachine.accepted(
                 records.equals(s.registry().releases())
                         ? after
-                        : after.with(s.registry().with(records)),
+                        : after.with(s.registry().withReleases(records)),
                 e.requestId(),
                 r.key());
     }
@@ -229,7 +229,7 @@ final class CatalogueEntries {
     }
 
     private static CoordinatorState with(CoordinatorState s, ReleaseVeto veto) {
-        return s.with(s.registry().with(s.registry().releases().with(veto)));
+        return s.with(s.registry().withReleases(s.registry().releases().with(veto)));
     }
 
     private static CoordinatorState with(CoordinatorState s, Release r) {

@@ -20,8 +20,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.immutables.value.Value;
 
 /** The administrative part of the replicated state. Immutable. */
+@Value.Builder
 public record Registry(
         Access access,
         InventoryChanges inventory,
@@ -33,7 +35,8 @@ public record Registry(
         SortedMap<String, ReleaseWatch> watches,
         List<HopFailure> hopFailures,
         ReleaseRecords releases,
-        SortedMap<String, SortedSet<String>> acceptedData) {
+        SortedMap<String, SortedSet<String>> acceptedData)
+        implements WithRegistry {
     public static final Registry EMPTY = new Registry(
             Access.NONE,
             InventoryChanges.NONE,
@@ -47,154 +50,9 @@ public record Registry(
             ReleaseRecords.NONE,
             Collections.emptySortedMap());
 
-    public Registry with(Access changed) {
-        return new Registry(
-                changed,
-                inventory,
-                audit,
-                approvals,
-                reviews,
-                rehearsals,
-                console,
-                watches,
-                hopFailures,
-                releases,
-                acceptedData);
-    }
-
-    public Registry with(InventoryChanges changed) {
-        return new Registry(
-                access,
-                changed,
-                audit,
-                approvals,
-                reviews,
-                rehearsals,
-                console,
-                watches,
-                hopFailures,
-                releases,
-                acceptedData);
-    }
-
-    public Registry with(AuditLog changed) {
-        return new Registry(
-                access,
-                inventory,
-                changed,
-                approvals,
-                reviews,
-                rehearsals,
-                console,
-                watches,
-                hopFailures,
-                releases,
-                acceptedData);
-    }
-
-    public Registry with(Approvals changed) {
-        return new Registry(
-                access,
-                inventory,
-                audit,
-                changed,
-                reviews,
-                rehearsals,
-                console,
-                watches,
-                hopFailures,
-                releases,
-                acceptedData);
-    }
-
-    public Registry with(NotesReviews changed) {
-        return new Registry(
-                access,
-                inventory,
-                audit,
-                approvals,
-                changed,
-                rehearsals,
-                console,
-                watches,
-                hopFailures,
-                releases,
-                acceptedData);
-    }
-
-    public Registry with(Rehearsals changed) {
-        return new Registry(
-                access,
-                inventory,
-                audit,
-                approvals,
-                reviews,
-                changed,
-                console,
-                watches,
-                hopFailures,
-                releases,
-                acceptedData);
-    }
-
-    public Registry with(ConsoleSessions changed) {
-        return new Registry(
-                access,
-                inventory,
-                audit,
-                approvals,
-                reviews,
-                rehearsals,
-                changed,
-                watches,
-                hopFailures,
-                releases,
-                acceptedData);
-    }
-
-    public Registry with(ReleaseRecords changed) {
-        return new Registry(
-                access,
-                inventory,
-                audit,
-                approvals,
-                reviews,
-                rehearsals,
-                console,
-                watches,
-                hopFailures,
-                changed,
-                acceptedData);
-    }
-
-    public Registry withWatches(SortedMap<String, ReleaseWatch> changed) {
-        return new Registry(
-                access,
-                inventory,
-                audit,
-                approvals,
-                reviews,
-                rehearsals,
-                console,
-                ImmutableSorted.copyOf(changed),
-                hopFailures,
-                releases,
-                acceptedData);
-    }
-
-    public Registry withHopFailures(List<HopFailure> changed) {
-        return new Registry(
-                access,
-                inventory,
-                audit,
-                approvals,
-                reviews,
-                rehearsals,
-                console,
-                watches,
-                List.copyOf(changed),
-                releases,
-                acceptedData);
+    public Registry {
+        watches = ImmutableSorted.copyOf(watches);
+        hopFailures = List.copyOf(hopFailures);
     }
 
     /** The places of a cluster's data that operators have accepted as not covered or as dropped. */
@@ -206,18 +64,7 @@ public record Registry(
         SortedMap<String, SortedSet<String>> changed = new TreeMap<>(acceptedData);
         changed.put(cluster, Collections.unmodifiableSortedSet(new TreeSet<>(names)));
         changed.values().removeIf(SortedSet::isEmpty);
-        return new Registry(
-                access,
-                inventory,
-                audit,
-                approvals,
-                reviews,
-                rehearsals,
-                console,
-                watches,
-                hopFailures,
-                releases,
-                ImmutableSorted.copyOf(changed));
+        return withAcceptedData(ImmutableSorted.copyOf(changed));
     }
 
     /** A cluster that was created again with another product has none. */

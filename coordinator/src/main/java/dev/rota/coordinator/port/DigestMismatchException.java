@@ -4,7 +4,6 @@ import java.io.IOException;
 
 /** Thrown when received bytes do not have the declared SHA-256. */
 public final class DigestMismatchException extends IOException {
-    private static final long serialVersionUID = 1L;
 
     /** Both digests are in hex. */
     public DigestMismatchException(String expected, String actual) {

@@ -4,7 +4,6 @@ import java.io.IOException;
 
 /** Thrown when disk space is insufficient. The message gives the location and the free and required space. */
 public final class InsufficientSpaceException extends IOException {
-    private static final long serialVersionUID = 1L;
 
     public InsufficientSpaceException(String message) {
         super(message);

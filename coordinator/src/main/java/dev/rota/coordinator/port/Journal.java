@@ -1,5 +1,6 @@
 package dev.rota.coordinator.port;
 
+import dev.rota.internal.Labelled;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -89,22 +90,11 @@ public interface Journal extends AutoCloseable {
      */
     record Member(String name, Role role, boolean connected, OptionalLong behind) {}
 
-    enum Role {
-        LEADER("leader"),
-        FOLLOWER("follower"),
+    enum Role implements Labelled {
+        LEADER,
+        FOLLOWER,
         /** Replicates the journal but does not vote. */
-        LEARNER("learner");
-
-        private final String label;
-
-        Role(String label) {
-            this.label = label;
-        }
-
-        /** The word for operators and JSON. */
-        public String label() {
-            return label;
-        }
+        LEARNER
     }
 
     /** Stops the journal without losing anything that a later start needs. Outstanding appends fail. Idempotent. */

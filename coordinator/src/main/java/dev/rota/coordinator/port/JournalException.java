@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A failed journal operation. The message names the journal, the cause and the remedy. */
 public class JournalException extends Exception {
-    private static final long serialVersionUID = 1L;
 
     private final boolean outcomeUnknown;
 

@@ -2,7 +2,6 @@ package dev.rota.coordinator.port;
 
 /** Thrown when a member other than the leader tries to append. Nothing was appended. */
 public final class NotLeaderException extends JournalException {
-    private static final long serialVersionUID = 1L;
 
     private final String leader;
 

@@ -4,7 +4,6 @@ import java.io.IOException;
 
 /** Thrown when the number of received bytes differs from the declared size. */
 public final class SizeMismatchException extends IOException {
-    private static final long serialVersionUID = 1L;
 
     /** {@code receivedBytes} may be the count at the time that the upload was stopped. */
     public SizeMismatchException(long announcedBytes, long receivedBytes) {

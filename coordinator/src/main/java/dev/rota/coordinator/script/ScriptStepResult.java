@@ -1,5 +1,6 @@
 package dev.rota.coordinator.script;
 
+import dev.rota.internal.Labelled;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,30 +16,14 @@ import java.util.Optional;
 public record ScriptStepResult(
         int attempt, Outcome outcome, String code, String said, String rollout, Instant from, Instant to) {
     /** How the step ended. */
-    public enum Outcome {
-        DONE("done"),
+    public enum Outcome implements Labelled {
+        DONE,
         /** Its condition did not hold. */
-        SKIPPED("skipped"),
-        FAILED("failed");
-
-        private final String label;
-
-        Outcome(String label) {
-            this.label = label;
-        }
-
-        /** The name in reports and in the journal. */
-        public String label() {
-            return label;
-        }
+        SKIPPED,
+        FAILED;
 
         public static Optional<Outcome> of(String label) {
-            for (Outcome o : values()) {
-                if (o.label.equals(label)) {
-                    return Optional.of(o);
-                }
-            }
-            return Optional.empty();
+            return Labelled.find(values(), label);
         }
     }
 }

@@ -1,22 +1,16 @@
 package dev.rota.coordinator.security;
 
-import java.util.Arrays;
-import java.util.Locale;
+import dev.rota.internal.Labelled;
 import java.util.Optional;
 
 /** An operator's permission level. Each role includes the preceding ones. */
-public enum Role {
+public enum Role implements Labelled {
     /** May read everything and change nothing. */
     VIEWER,
     /** May add, withdraw and remove releases, import notes, plan, apply, pause, resume, abort and retry. */
     OPERATOR,
     /** May also override safeguards and administer the installation. */
     ADMIN;
-
-    /** The word in certificates and on the command line. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
-    }
 
     /** Whether this role may do what {@code required} may do. */
     public boolean includes(Role required) {
@@ -25,8 +19,6 @@ public enum Role {
 
     /** The role with that label, if there is one. */
     public static Optional<Role> of(String label) {
-        return Arrays.stream(values())
-                .filter(role -> role.label().equals(label))
-                .findFirst();
+        return Labelled.find(values(), label);
     }
 }

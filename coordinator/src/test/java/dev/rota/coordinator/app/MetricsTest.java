@@ -249,7 +249,7 @@ class MetricsTest {
                         .propose(new Entry.RegistryChanged(
                                 "",
                                 "",
-                                coordinator.stateReader().get().registry().with(access))))
+                                coordinator.stateReader().get().registry().withAccess(access))))
                 .join();
 
         String expiry = "rota_certificate_expiry_timestamp_seconds{kind=\"%s\"}";

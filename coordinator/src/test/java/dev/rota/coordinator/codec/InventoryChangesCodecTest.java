@@ -19,7 +19,7 @@ class InventoryChangesCodecTest {
 
     @Test
     void aSnapshotKeepsEveryChange() {
-        CoordinatorState state = CoordinatorState.empty().with(Registry.EMPTY.with(CHANGES));
+        CoordinatorState state = CoordinatorState.empty().with(Registry.EMPTY.withInventory(CHANGES));
 
         byte[] snapshot = SnapshotCodec.encode(state, FeatureLevel.OUTCOMES, 1);
 

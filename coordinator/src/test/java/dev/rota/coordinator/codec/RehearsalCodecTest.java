@@ -49,7 +49,7 @@ final class RehearsalCodecTest {
 
     private static CoordinatorState replayed(Rehearsals... steps) {
         return RecordedHistory.replay(RecordedHistory.of(Stream.of(steps)
-                        .map(step -> new Entry.RegistryChanged("", "", Registry.EMPTY.with(step)))
+                        .map(step -> new Entry.RegistryChanged("", "", Registry.EMPTY.withRehearsals(step)))
                         .toList()))
                 .state();
     }

@@ -28,8 +28,10 @@ final class ReviewCodecTest {
 
     @Test
     void aReviewReplacesThatOfItsHopHoweverTheVersionsAreSpelled() {
-        Registry first = Registry.EMPTY.with(NotesReviews.NONE.with(review("1.0", "2.0", NotesReview.Verdict.SOFT, 1)));
-        Registry second = first.with(first.reviews().with(review("1.0.0", "2.0", NotesReview.Verdict.FULL_STOP, 2)));
+        Registry first =
+                Registry.EMPTY.withReviews(NotesReviews.NONE.with(review("1.0", "2.0", NotesReview.Verdict.SOFT, 1)));
+        Registry second =
+                first.withReviews(first.reviews().with(review("1.0.0", "2.0", NotesReview.Verdict.FULL_STOP, 2)));
 
         Registry restored = RegistryCodec.apply(Registry.EMPTY, RegistryCodec.diff(Registry.EMPTY, first));
         assertThat(restored).isEqualTo(first);

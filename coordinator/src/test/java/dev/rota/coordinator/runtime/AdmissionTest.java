@@ -437,7 +437,7 @@ final class AdmissionTest {
                     Registry before = c.stateReader().get().registry();
                     return c.proposer()
                             .propose(new Entry.RegistryChanged(
-                                    "", "", before.with(before.reviews().with(ban))));
+                                    "", "", before.withReviews(before.reviews().with(ban))));
                 })
                 .join();
     }

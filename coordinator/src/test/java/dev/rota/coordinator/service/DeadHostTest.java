@@ -95,7 +95,7 @@ class DeadHostTest {
         proposer.submit(() -> {
                     Registry registry = proposer.visibleState().registry();
                     return proposer.propose(new Entry.RegistryChanged(
-                            "", "", registry.with(registry.access().with(revocation))));
+                            "", "", registry.withAccess(registry.access().with(revocation))));
                 })
                 .join();
         shop.lookForSilentAgents();

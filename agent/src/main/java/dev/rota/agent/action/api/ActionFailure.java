@@ -7,7 +7,6 @@ import dev.rota.contract.StepCode;
  * expected one.
  */
 public final class ActionFailure extends Exception {
-    private static final long serialVersionUID = 1L;
 
     private final StepCode code;
     private final String output;

@@ -24,7 +24,6 @@ public interface ArtifactSource {
 
     /** The source is temporarily unreachable; a retry may succeed. */
     final class UnavailableException extends IOException {
-        private static final long serialVersionUID = 1L;
 
         public UnavailableException(String message) {
             super(message);

@@ -16,6 +16,7 @@ import dev.rota.archive.ZstdLibrary;
 import dev.rota.contract.StepCode;
 import dev.rota.file.Digests;
 import dev.rota.file.DurableFiles;
+import dev.rota.internal.DaemonThreads;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -378,9 +379,7 @@ final class ArchiveOperations {
 
     private static Future<String> inBackground(Callable<String> work) {
         FutureTask<String> task = new FutureTask<>(work);
-        Thread thread = new Thread(task, "archive-digest");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("archive-digest", task);
         return task;
     }
 

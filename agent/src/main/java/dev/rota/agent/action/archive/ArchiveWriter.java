@@ -55,7 +55,6 @@ final class ArchiveWriter implements Closeable {
 
     /** A file was truncated while it was read. */
     static final class ShrunkException extends IOException {
-        private static final long serialVersionUID = 1L;
 
         ShrunkException(Path file) {
             super(RawPath.of(file) + " became shorter while it was being archived");

@@ -5,6 +5,7 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Version;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.internal.release.ImageFacts;
 import dev.rota.internal.release.ImageNames;
 import dev.rota.internal.release.ImageRegistry;
@@ -84,9 +85,7 @@ final class RunningImage {
     private Optional<Version> published(ImageTag tag, Set<String> digests) throws InterruptedException {
         String channel = ImageNames.untagged(reference) + ":" + tag.text();
         FutureTask<Optional<Version>> search = new FutureTask<>(() -> search(channel, digests));
-        Thread thread = new Thread(search, "image-version");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("image-version", search);
         try {
             return search.get(REGISTRY_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {

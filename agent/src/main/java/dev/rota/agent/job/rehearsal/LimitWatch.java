@@ -10,6 +10,7 @@ import dev.rota.agent.file.DiskSpace;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.yaml.Units;
+import dev.rota.internal.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,8 +39,7 @@ final class LimitWatch implements AutoCloseable {
     private final Supervisor supervisor;
     private final Consumer<RehearsalFailure> abort;
     private final long begun = System.nanoTime();
-    private final ExecutorService threads =
-            Executors.newCachedThreadPool(work -> WorkerConnection.daemon(work, "rehearsal-limits"));
+    private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.factory("rehearsal-limits"));
 
     private long usedBytes;
     private long freeWhenMeasured;

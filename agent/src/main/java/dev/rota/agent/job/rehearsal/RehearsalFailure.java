@@ -11,8 +11,6 @@ final class RehearsalFailure extends Exception {
     static final String CANCELLED = "CANCELLED";
     static final String LOST = "LOST";
 
-    private static final long serialVersionUID = 1L;
-
     private final RehearsalOutcome outcome;
     private final String code;
     private final String output;

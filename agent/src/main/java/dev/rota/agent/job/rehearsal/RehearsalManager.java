@@ -6,6 +6,7 @@ import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.contract.RehearsalSpec.Stage;
 import dev.rota.contract.StepCode;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CancelRehearsal;
 import dev.rota.wire.agent.v1.RehearsalProgress;
@@ -74,8 +75,7 @@ public final class RehearsalManager {
         this.sender = sender;
         Path parent = Scratch.parent(settings, jobs.subjects().product().places());
         if (Files.isDirectory(parent)) {
-            WorkerConnection.daemon(() -> Scratch.sweep(parent), "rehearsal-sweep")
-                    .start();
+            DaemonThreads.start("rehearsal-sweep", () -> Scratch.sweep(parent));
         }
     }
 
@@ -102,7 +102,7 @@ public final class RehearsalManager {
             Running started = new Running(order);
             running = started;
             started.repeat();
-            WorkerConnection.daemon(() -> ended(started.run.run()), "rehearsal").start();
+            DaemonThreads.start("rehearsal", () -> ended(started.run.run()));
         }
     }
 

@@ -20,6 +20,7 @@ import dev.rota.contract.RehearsalSpec.Stage;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.yaml.ConfigException;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.RehearsalOutcome;
 import dev.rota.wire.agent.v1.RehearsalResult;
@@ -238,7 +239,7 @@ public final class RehearsalRun {
             throws RehearsalFailure, IOException, InterruptedException {
         Process trial = supervisor.launch(new Sandbox(scratch.path().resolve("trial")).command(List.of("true")), true);
         FutureTask<byte[]> errors = new FutureTask<>(trial.getErrorStream()::readAllBytes);
-        WorkerConnection.daemon(errors, "sandbox-errors").start();
+        DaemonThreads.start("sandbox-errors", errors);
         if (trial.waitFor() != 0) {
             try {
                 String output = new String(errors.get(), StandardCharsets.UTF_8);

@@ -20,6 +20,7 @@ import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
 import dev.rota.file.DurableFiles;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
@@ -76,9 +77,7 @@ public final class StageWorker {
         WorkerSetup setup = WorkerSetup.read(in);
         KnownSecrets.add(setup.secrets());
         BlockingQueue<RunStep> orders = new LinkedBlockingQueue<>();
-        Thread reader = new Thread(() -> read(in, orders), "orders");
-        reader.setDaemon(true);
-        reader.start();
+        DaemonThreads.start("orders", () -> read(in, orders));
         StageWorker worker = new StageWorker(setup);
         while (true) {
             send(AgentMessage.newBuilder().setResult(worker.answer(orders.take())));

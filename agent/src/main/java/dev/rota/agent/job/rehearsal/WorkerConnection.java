@@ -2,6 +2,7 @@ package dev.rota.agent.job.rehearsal;
 
 import dev.rota.agent.action.api.FailureLine;
 import dev.rota.contract.StepCode;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
@@ -32,8 +33,8 @@ final class WorkerConnection implements AutoCloseable {
 
     private final Process process;
     private final DataOutputStream out;
-    private final ExecutorService writer = Executors.newSingleThreadExecutor(work -> daemon(work, "worker-input"));
-    private final ExecutorService readers = Executors.newCachedThreadPool(work -> daemon(work, "worker-output"));
+    private final ExecutorService writer = Executors.newSingleThreadExecutor(DaemonThreads.factory("worker-input"));
+    private final ExecutorService readers = Executors.newCachedThreadPool(DaemonThreads.factory("worker-output"));
     private final BlockingQueue<AgentMessage> messages = new LinkedBlockingQueue<>(MAX_QUEUED);
     private final CountDownLatch errorsEnded = new CountDownLatch(1);
     private final StringBuffer errors = new StringBuffer();
@@ -48,12 +49,6 @@ final class WorkerConnection implements AutoCloseable {
         readers.execute(this::readMessages);
         readers.execute(this::readErrors);
         send(setup::write);
-    }
-
-    static Thread daemon(Runnable work, String name) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        return thread;
     }
 
     private void send(Output output) {

@@ -1,5 +1,6 @@
 package dev.rota.cli.command.console;
 
+import dev.rota.internal.DaemonThreads;
 import java.io.BufferedReader;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -16,9 +17,7 @@ public record Input(BufferedReader reader, boolean interactive) {
     Optional<String> readLine() throws InterruptedException {
         // A read from a terminal ignores interrupts, so it runs on a thread that can be abandoned.
         FutureTask<Optional<String>> line = new FutureTask<>(() -> Optional.ofNullable(reader.readLine()));
-        Thread thread = new Thread(line, "rota-input");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("rota-input", line);
         try {
             return line.get();
         } catch (ExecutionException e) {

@@ -2,6 +2,7 @@ package dev.rota.coordinator.notes;
 
 import dev.rota.coordinator.notes.action.OperatorAction;
 import dev.rota.coordinator.notes.sql.SqlBlock;
+import dev.rota.internal.Labelled;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,57 +39,35 @@ public record Finding(
         conditions = List.copyOf(conditions);
     }
 
-    public enum Kind {
-        BAN("ban"),
-        CONDITIONAL_BAN("conditional-ban"),
-        PERMISSION("permission"),
+    public enum Kind implements Labelled {
+        BAN,
+        CONDITIONAL_BAN,
+        PERMISSION,
         /** A step may run while old nodes run. This does not permit a soft upgrade. */
-        STEP_PERMISSION("step-permission"),
-        NO_CHANGE("no-change"),
-        DATABASE_CHANGE("database-change"),
-        SCHEMA_CHANGE("schema-change"),
-        STOP_STEP("stop-step"),
-        CONFIGURATION_CHANGE("configuration-change"),
-        MINIMUM_VERSION("minimum-version"),
-        STEPPING_STONE("stepping-stone"),
-        PATH_BAN("path-ban"),
-        ONE_WAY("one-way"),
-        PROXY_CHANGE("proxy-change"),
-        DNS_CHANGE("dns-change"),
-        LINK("link"),
+        STEP_PERMISSION,
+        NO_CHANGE,
+        DATABASE_CHANGE,
+        SCHEMA_CHANGE,
+        STOP_STEP,
+        CONFIGURATION_CHANGE,
+        MINIMUM_VERSION,
+        STEPPING_STONE,
+        PATH_BAN,
+        ONE_WAY,
+        PROXY_CHANGE,
+        DNS_CHANGE,
+        LINK,
         /** An operator must do it: it becomes a manual step. */
-        ACTION("action"),
+        ACTION,
         /** It may be worth doing, but no rollout waits for it. */
-        ADVICE("advice");
-
-        private final String label;
-
-        Kind(String label) {
-            this.label = label;
-        }
-
-        /** The name in reports. */
-        public String label() {
-            return label;
-        }
+        ADVICE
     }
 
     /** When a step is due. */
-    public enum Timing {
-        BEFORE("before"),
-        WHILE_RUNNING("while-running"),
-        AFTER("after");
-
-        private final String label;
-
-        Timing(String label) {
-            this.label = label;
-        }
-
-        /** The name in reports. */
-        public String label() {
-            return label;
-        }
+    public enum Timing implements Labelled {
+        BEFORE,
+        WHILE_RUNNING,
+        AFTER
     }
 
     /** Whether both have the same kind, location and quote. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes;
 
+import dev.rota.internal.Labelled;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,26 +14,15 @@ public record NotesVerdict(Outcome outcome, List<Reason> reasons) {
         reasons = List.copyOf(reasons);
     }
 
-    public enum Outcome {
+    public enum Outcome implements Labelled {
         /** A statement allows a soft upgrade and none forbids it. */
-        SOFT("soft"),
+        SOFT,
         /** A statement forbids it. */
-        FULL_STOP("full-stop"),
+        FULL_STOP,
         /** A condition is unknown, or the notes are contradictory or unreadable. Counts as a ban. */
-        UNCLEAR("unclear"),
+        UNCLEAR,
         /** The notes say nothing about it. */
-        SILENT("silent");
-
-        private final String label;
-
-        Outcome(String label) {
-            this.label = label;
-        }
-
-        /** The name in reports. */
-        public String label() {
-            return label;
-        }
+        SILENT
     }
 
     /**

@@ -69,7 +69,7 @@ final class RecoveryHold {
         return decide(
                 state,
                 new Entry.RegistryChanged(
-                        "", "", registry.with(audit).with(access).with(ConsoleSessions.NONE)));
+                        "", "", registry.withAudit(audit).withAccess(access).withConsole(ConsoleSessions.NONE)));
     }
 
     /** Marks the gap in the audit log. */

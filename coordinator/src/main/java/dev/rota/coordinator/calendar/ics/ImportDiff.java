@@ -1,6 +1,7 @@
 package dev.rota.coordinator.calendar.ics;
 
 import dev.rota.coordinator.domain.calendar.ImportOrigin;
+import dev.rota.internal.Labelled;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,24 +26,13 @@ public record ImportDiff<T>(List<ImportProblem> problems, List<Change<T>> change
     }
 
     /** The effect on a window or a freeze. */
-    public enum Kind {
-        ADDED("added"),
+    public enum Kind implements Labelled {
+        ADDED,
         /** Replaces the one with the same name. */
-        REPLACED("replaced"),
-        UNCHANGED("unchanged"),
+        REPLACED,
+        UNCHANGED,
         /** Its event no longer exists. */
-        REMOVED("removed");
-
-        private final String label;
-
-        Kind(String label) {
-            this.label = label;
-        }
-
-        /** The name in the API. */
-        public String label() {
-            return label;
-        }
+        REMOVED
     }
 
     public record Change<T>(Kind kind, T what) {}

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.access;
 
-import java.util.Locale;
+import dev.rota.internal.Labelled;
 
 /** The holder of certificates. An agent and an operator may have the same name. */
 public record Principal(Kind kind, String name) {
@@ -12,14 +12,10 @@ public record Principal(Kind kind, String name) {
     }
 
     /** The type of certificate holder. */
-    public enum Kind {
+    public enum Kind implements Labelled {
         AGENT,
         OPERATOR,
-        COORDINATOR;
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        COORDINATOR
     }
 
     /** The key in the maps of {@link Access}. */

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.domain.audit;
 
+import dev.rota.internal.Labelled;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * One request in the audit log, with its retries.
@@ -62,7 +62,7 @@ public record AuditEvent(
     }
 
     /** Whether a request took effect. */
-    public enum Outcome {
+    public enum Outcome implements Labelled {
         DONE,
         /** The request is in progress, or ended without showing whether it took effect. */
         UNKNOWN,
@@ -72,10 +72,6 @@ public record AuditEvent(
 
         public boolean rejected() {
             return this == REFUSED || this == DENIED;
-        }
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
         }
     }
 

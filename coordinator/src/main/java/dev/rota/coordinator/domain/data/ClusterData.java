@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * What step results prove about a cluster's data. It does not depend on the recipe: every change is recorded both for its node and for the
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  * @param histories by node, the last difference between its agent's history and the journal, so that each counts only once
  * @param sightings by node, a release that was installed manually while a rollout waited; compared once that rollout has ended
  */
+@Value.Builder
 public record ClusterData(
         Instant at,
         SortedMap<String, Version> installed,
@@ -35,7 +37,8 @@ public record ClusterData(
         Optional<Target> target,
         Optional<Finalize> finalization,
         SortedMap<String, String> histories,
-        SortedMap<String, Version> sightings) {
+        SortedMap<String, Version> sightings)
+        implements WithClusterData {
     /** The record of a cluster that Rota has not changed. */
     public static final ClusterData UNKNOWN = new ClusterData(
             Instant.EPOCH,
@@ -120,7 +123,7 @@ public record ClusterData(
         states.remove(node);
         List<RecordedBackup> left =
                 backups.stream().filter(b -> !b.node().equals(node)).toList();
-        return new ClusterData(at, releases, states, shared, left, needed, target, finalization, histories, sightings);
+        return withInstalled(releases).withNodes(states).withBackups(left);
     }
 
     /** Merges in the releases that nodes were observed to run. */
@@ -139,8 +142,7 @@ public record ClusterData(
                 .filter(newest -> shared.isEmpty() || running.values().stream().allMatch(newest::equals))
                 .map(newest -> observed(shared, newest, !installed.containsValue(newest)))
                 .or(() -> shared);
-        return new ClusterData(
-                at, releases, states, common, backups, needed, target, finalization, histories, sightings);
+        return withInstalled(releases).withNodes(states).withShared(common);
     }
 
     /**
@@ -173,8 +175,7 @@ public record ClusterData(
             common = common.map(state ->
                     (all || uniform) && !state.toleratedBy(release) ? accepted(state, release, uniform, true) : state);
         }
-        return new ClusterData(
-                at, releases, states, common, backups, needed, target, finalization, histories, sightings);
+        return withInstalled(releases).withNodes(states).withShared(common);
     }
 
     /** Records that an operator has restored data in the format of the running releases. */
@@ -183,8 +184,7 @@ public record ClusterData(
         running.forEach((node, release) -> states.put(node, DataState.of(release)));
         Optional<DataState> common =
                 all ? running.values().stream().max(Comparator.naturalOrder()).map(DataState::of) : shared;
-        return new ClusterData(
-                at, installed, states, common, backups, needed, target, finalization, histories, sightings);
+        return withNodes(states).withShared(common);
     }
 
     /** Accepting a node for another reason, such as a new recipe, must not erase a migration that an old release tolerates. */

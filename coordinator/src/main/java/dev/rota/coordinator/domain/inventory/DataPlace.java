@@ -1,7 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
-import java.util.Arrays;
-import java.util.Locale;
+import dev.rota.internal.Labelled;
 
 /**
  * One place where an application keeps data, such as a directory, a database or a bucket.
@@ -11,7 +10,7 @@ import java.util.Locale;
  */
 public record DataPlace(State state, String name, String detail) {
     /** What becomes of the data. */
-    public enum State {
+    public enum State implements Labelled {
         /** It is in the backup. */
         RESTORED,
         /** A rollback leaves it alone, and it fits the restored rest. */
@@ -25,14 +24,7 @@ public record DataPlace(State state, String name, String detail) {
 
         /** A label that Rota does not know promises nothing. */
         public static State of(String label) {
-            return Arrays.stream(values())
-                    .filter(state -> state.label().equals(label))
-                    .findFirst()
-                    .orElse(UNCOVERED);
-        }
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
+            return Labelled.find(values(), label).orElse(UNCOVERED);
         }
     }
 

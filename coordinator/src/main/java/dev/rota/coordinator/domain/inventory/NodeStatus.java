@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.inventory;
 
+import dev.rota.internal.Labelled;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * What the observations of a cluster prove about one node's product. A node whose agent did not answer is missing from the view. Only nodes
  * that report a version count as witnesses for others, because a query on a stopped node can read only stale data.
  */
-public enum NodeStatus {
+public enum NodeStatus implements Labelled {
     /** The product passes its health check. */
     SERVING,
     /** The product is proven not to run. */
@@ -108,10 +108,5 @@ public enum NodeStatus {
 
     private static Stream<NodeObservation> witnesses(Map<String, NodeObservation> view) {
         return view.values().stream().filter(o -> o.version().isPresent());
-    }
-
-    /** The name used in messages and JSON. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

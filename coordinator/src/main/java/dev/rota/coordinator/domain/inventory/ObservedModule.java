@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
-import java.util.Arrays;
+import dev.rota.internal.Labelled;
 
 /**
  * A module as reported by an agent, with product-specific digests.
@@ -38,34 +38,20 @@ public record ObservedModule(
     }
 
     /** The effect of loading a module. */
-    public enum Change {
-        NONE("none"),
+    public enum Change implements Labelled {
+        NONE,
         /** The module can be loaded while the product runs. */
-        CODE("code"),
+        CODE,
         /** Work in progress could not continue with the new module. */
-        STRUCTURE("structure"),
+        STRUCTURE,
         /** Something could not be compared. */
-        UNKNOWN("unknown"),
+        UNKNOWN,
         /** The module cannot be loaded at all. */
-        BROKEN("broken");
-
-        private final String label;
-
-        Change(String label) {
-            this.label = label;
-        }
-
-        /** The name used on the wire. */
-        public String label() {
-            return label;
-        }
+        BROKEN;
 
         /** Parses a label. An unrecognized label maps to {@link #UNKNOWN}. */
         public static Change of(String label) {
-            return Arrays.stream(values())
-                    .filter(c -> c.label.equals(label))
-                    .findFirst()
-                    .orElse(UNKNOWN);
+            return Labelled.find(values(), label).orElse(UNKNOWN);
         }
     }
 

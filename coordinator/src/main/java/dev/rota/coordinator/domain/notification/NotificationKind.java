@@ -1,65 +1,58 @@
 package dev.rota.coordinator.domain.notification;
 
+import dev.rota.internal.Labelled;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /** The event types that notification targets can subscribe to. */
-public enum NotificationKind {
+public enum NotificationKind implements Labelled {
     /** A rollout has begun. */
-    STARTED("started"),
+    STARTED,
     /** A rollout resumes after waiting for the calendar. */
-    OPENED("opened"),
+    OPENED,
     /** A rollout waits for the calendar. */
-    WAITING("waiting"),
+    WAITING,
     /** A rollout waits for an operator. */
-    HELD("held"),
+    HELD,
     /** A node serves again after its turn. */
-    NODE_DONE("node-done"),
+    NODE_DONE,
     /** A rollout has succeeded, or was aborted or rolled back. */
-    FINISHED("finished"),
+    FINISHED,
     /** A window's opening has passed unused although work was pending. */
-    MISSED("missed"),
+    MISSED,
     /** A freeze was added. */
-    FREEZE_ADDED("freeze-added"),
+    FREEZE_ADDED,
     /** A freeze was removed. */
-    FREEZE_REMOVED("freeze-removed"),
+    FREEZE_REMOVED,
     /** All rollouts pause at their next safe point. */
-    ALL_HELD("all-held"),
+    ALL_HELD,
     /** The global pause was released. */
-    ALL_RELEASED("all-released"),
+    ALL_RELEASED,
     /** The leader's clock cannot be relied on. */
-    CLOCK_PROBLEM("clock-problem"),
+    CLOCK_PROBLEM,
     /** A certificate expires within 30 days. */
-    CERTIFICATE_EXPIRY("certificate-expiry"),
+    CERTIFICATE_EXPIRY,
     /** A rehearsal has ended, or its failure was overridden. */
-    REHEARSAL("rehearsal"),
+    REHEARSAL,
     /** A release is available, a check has failed, or a release policy has made a plan or needs an operator. */
-    RELEASE("release"),
+    RELEASE,
     /** A new plan needs an approval. */
-    APPROVAL("approval"),
+    APPROVAL,
     /** A script has sent a message. */
-    ANNOUNCEMENT("announcement"),
+    ANNOUNCEMENT,
     /** A delivery test. Every target receives it. */
-    TEST("test");
-
-    private final String label;
-
-    NotificationKind(String label) {
-        this.label = label;
-    }
-
-    /** The name used in configurations and messages. */
-    public String label() {
-        return label;
-    }
+    TEST;
 
     public static Optional<NotificationKind> of(String label) {
-        return Arrays.stream(values()).filter(k -> k.label.equals(label)).findFirst();
+        return Labelled.find(values(), label);
     }
 
     /** The labels that a target can subscribe to. */
     public static List<String> choice() {
-        return Arrays.stream(values()).filter(k -> k != TEST).map(k -> k.label).toList();
+        return Arrays.stream(values())
+                .filter(k -> k != TEST)
+                .map(NotificationKind::label)
+                .toList();
     }
 }

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.plan;
 
+import dev.rota.internal.Labelled;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -39,26 +39,15 @@ public record FailurePolicy(int retries, Duration backoff, Then then) {
     }
 
     /** The action after a step's final failure. */
-    public enum Then {
+    public enum Then implements Labelled {
         /** An operator decides. */
-        HOLD("hold"),
+        HOLD,
         /** The node rolls back to its previous release, and the rollout ends. */
-        ROLLBACK_NODE("rollback-node"),
+        ROLLBACK_NODE,
         /** Like {@link #ROLLBACK_NODE}, and all nodes upgraded earlier are then to be rolled back too. */
-        ROLLBACK_ALL("rollback-all"),
+        ROLLBACK_ALL,
         /** Like {@link #ROLLBACK_NODE} if that loses nothing, otherwise like {@link #HOLD}. It is only a default, of Compose applications. */
-        ROLLBACK_LOSSLESS("rollback-lossless");
-
-        private final String label;
-
-        Then(String label) {
-            this.label = label;
-        }
-
-        /** The name used on the command line and in the journal. */
-        public String label() {
-            return label;
-        }
+        ROLLBACK_LOSSLESS;
 
         /** Whether an operator can ask for it. */
         public boolean isOption() {
@@ -66,7 +55,7 @@ public record FailurePolicy(int retries, Duration backoff, Then then) {
         }
 
         public static Optional<Then> of(String label) {
-            return Arrays.stream(values()).filter(t -> t.label.equals(label)).findFirst();
+            return Labelled.find(values(), label);
         }
     }
 }

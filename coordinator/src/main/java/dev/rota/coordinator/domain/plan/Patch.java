@@ -2,11 +2,10 @@ package dev.rota.coordinator.domain.plan;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
-import java.util.Arrays;
+import dev.rota.internal.Labelled;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -32,17 +31,13 @@ public record Patch(
     }
 
     /** Whether a host reboots after its packages are installed. */
-    public enum Reboot {
+    public enum Reboot implements Labelled {
         WHEN_NEEDED,
         ALWAYS,
         NEVER;
 
-        public String label() {
-            return name().toLowerCase(Locale.ROOT).replace('_', '-');
-        }
-
         public static Optional<Reboot> of(String label) {
-            return Arrays.stream(values()).filter(r -> r.label().equals(label)).findFirst();
+            return Labelled.find(values(), label);
         }
     }
 

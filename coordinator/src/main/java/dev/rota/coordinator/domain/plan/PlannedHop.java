@@ -7,6 +7,7 @@ import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.Release;
 import java.util.List;
 import java.util.Optional;
+import org.immutables.value.Value;
 
 /**
  * One hop of a plan: it brings the cluster from one release to another.
@@ -21,6 +22,8 @@ import java.util.Optional;
  * @param rollbackPath how to roll back a node's turn
  * @param rollbackOf the earlier hop that this one reverts, if any
  */
+@Value.Builder
+@SuppressWarnings("immutables:from")
 public record PlannedHop(
         Version from,
         Version to,
@@ -33,7 +36,8 @@ public record PlannedHop(
         Release.ArtifactRef artifact,
         List<RollbackNote> undo,
         RollbackPath rollbackPath,
-        Optional<RollbackSource> rollbackOf) {
+        Optional<RollbackSource> rollbackOf)
+        implements WithPlannedHop {
     public PlannedHop {
         reasons = List.copyOf(reasons);
         migrations = List.copyOf(migrations);
@@ -53,27 +57,6 @@ public record PlannedHop(
         return rollbackOf.map(RollbackSource::detached).orElse(List.of());
     }
 
-    public PlannedHop withUndo(List<RollbackNote> notes) {
-        return new PlannedHop(
-                from,
-                to,
-                firstBatch,
-                mode,
-                strategy,
-                reasons,
-                migrations,
-                downgrade,
-                artifact,
-                notes,
-                rollbackPath,
-                rollbackOf);
-    }
-
-    public PlannedHop with(RollbackPath path) {
-        return new PlannedHop(
-                from, to, firstBatch, mode, strategy, reasons, migrations, downgrade, artifact, undo, path, rollbackOf);
-    }
-
     /** Identifies its evidence from production. A hop downwards has that of the upgrade which it reverses. */
     public HopFailure.Key key(String product) {
         return downgrade
@@ -87,18 +70,6 @@ public record PlannedHop(
 
     /** Merges this hop and the following ones, up to {@code last}, into one. */
     public PlannedHop upTo(PlannedHop last) {
-        return new PlannedHop(
-                from,
-                last.to,
-                firstBatch,
-                mode,
-                strategy,
-                reasons,
-                migrations,
-                downgrade,
-                last.artifact,
-                undo,
-                last.rollbackPath,
-                rollbackOf);
+        return withTo(last.to).withArtifact(last.artifact).withRollbackPath(last.rollbackPath);
     }
 }

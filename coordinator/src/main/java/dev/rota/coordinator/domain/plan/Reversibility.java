@@ -1,24 +1,15 @@
 package dev.rota.coordinator.domain.plan;
 
+import dev.rota.internal.Labelled;
+
 /** The extent to which a rollback is possible, ordered from best to worst. */
-public enum Reversibility {
+public enum Reversibility implements Labelled {
     /** The old release can use the data as it is. */
-    REVERSIBLE("reversible"),
+    REVERSIBLE,
     /** Backups must be restored, which loses all later writes. */
-    WITH_RESTORE("with-restore"),
+    WITH_RESTORE,
     /** Rota cannot roll back. */
-    IRREVERSIBLE("irreversible");
-
-    private final String label;
-
-    Reversibility(String label) {
-        this.label = label;
-    }
-
-    /** The name used on the wire and in reports. */
-    public String label() {
-        return label;
-    }
+    IRREVERSIBLE;
 
     /** Returns the worse of the two, because the worst part limits the whole rollback. */
     public Reversibility and(Reversibility other) {

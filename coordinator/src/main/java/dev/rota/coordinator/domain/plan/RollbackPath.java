@@ -3,6 +3,7 @@ package dev.rota.coordinator.domain.plan;
 import dev.rota.coordinator.domain.catalogue.Release;
 import java.util.List;
 import java.util.Optional;
+import org.immutables.value.Value;
 
 /**
  * The steps, artifact and obstacles for rolling a hop back to its source release.
@@ -15,6 +16,7 @@ import java.util.Optional;
  * @param needsBackup a rehearsal found that the new release converts the data, although the releases can run together
  * @param endsAtDrain a node that is rolled back gets its data from a node of the previous release that has not been drained
  */
+@Value.Builder
 public record RollbackPath(
         List<Plan.PlannedStep> steps,
         Optional<Release.ArtifactRef> artifact,
@@ -22,7 +24,8 @@ public record RollbackPath(
         boolean whileMixed,
         String obstacle,
         boolean needsBackup,
-        boolean endsAtDrain) {
+        boolean endsAtDrain)
+        implements WithRollbackPath {
     public static final RollbackPath NONE = new RollbackPath(List.of(), Optional.empty(), false);
 
     public RollbackPath {

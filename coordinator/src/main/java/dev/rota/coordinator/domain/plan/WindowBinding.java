@@ -1,6 +1,7 @@
 package dev.rota.coordinator.domain.plan;
 
 import dev.rota.contract.Phase;
+import dev.rota.internal.Labelled;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
@@ -20,32 +21,16 @@ public record WindowBinding(String window, AtClose atClose, SortedMap<Phase, Dur
     }
 
     /** The action if a turn is in progress when the window closes. */
-    public enum AtClose {
+    public enum AtClose implements Labelled {
         /** The turn continues until the node serves. */
-        FINISH("finish"),
+        FINISH,
         /** The turn is rolled back, and the rollout ends. */
-        ROLLBACK("rollback"),
+        ROLLBACK,
         /** The rollout waits for an operator. */
-        HOLD("hold");
-
-        private final String label;
-
-        AtClose(String label) {
-            this.label = label;
-        }
-
-        /** The name used on the command line and in plans. */
-        public String label() {
-            return label;
-        }
+        HOLD;
 
         public static Optional<AtClose> of(String label) {
-            for (AtClose a : values()) {
-                if (a.label.equals(label)) {
-                    return Optional.of(a);
-                }
-            }
-            return Optional.empty();
+            return Labelled.find(values(), label);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.rehearsal;
 
+import dev.rota.internal.Labelled;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -32,15 +33,11 @@ public record RehearsalReport(
     }
 
     /** Only {@link #PASSED} and {@link #FAILED} say something about the upgrade. */
-    public enum Outcome {
+    public enum Outcome implements Labelled {
         PASSED,
         FAILED,
         REFUSED,
-        INTERRUPTED;
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        INTERRUPTED
     }
 
     /**

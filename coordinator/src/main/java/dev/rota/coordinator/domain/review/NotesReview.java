@@ -1,8 +1,8 @@
 package dev.rota.coordinator.domain.review;
 
 import dev.rota.contract.Version;
+import dev.rota.internal.Labelled;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -27,26 +27,16 @@ public record NotesReview(
         ReviewFacts facts) {
 
     /** What the reviewer concluded. */
-    public enum Verdict {
+    public enum Verdict implements Labelled {
         /** The passages change nothing about Rota's reading. */
-        ACCEPT("accept"),
+        ACCEPT,
         /** Nothing in the notes forbids a soft upgrade. */
-        SOFT("soft"),
+        SOFT,
         /** The notes forbid a soft upgrade. */
-        FULL_STOP("full-stop");
-
-        private final String label;
-
-        Verdict(String label) {
-            this.label = label;
-        }
-
-        public String label() {
-            return label;
-        }
+        FULL_STOP;
 
         public static Optional<Verdict> of(String label) {
-            return Arrays.stream(values()).filter(v -> v.label.equals(label)).findFirst();
+            return Labelled.find(values(), label);
         }
     }
 

@@ -8,6 +8,7 @@ import dev.rota.coordinator.port.AgentEvents;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Leadership;
 import dev.rota.coordinator.runtime.RuntimeTimeouts;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.ArtifactChunk;
@@ -68,13 +69,7 @@ public final class AgentLinkService extends AgentLinkGrpc.AgentLinkImplBase impl
     private static ScheduledExecutorService watcher() {
         // After the service is closed, the end of a stream needs no reporting, so late tasks are discarded.
         return new ScheduledThreadPoolExecutor(
-                1,
-                task -> {
-                    Thread thread = new Thread(task, "agent-watcher");
-                    thread.setDaemon(true);
-                    return thread;
-                },
-                new ThreadPoolExecutor.DiscardPolicy());
+                1, DaemonThreads.factory("agent-watcher"), new ThreadPoolExecutor.DiscardPolicy());
     }
 
     @Override

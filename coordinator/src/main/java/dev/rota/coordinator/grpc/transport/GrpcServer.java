@@ -3,6 +3,7 @@ package dev.rota.coordinator.grpc.transport;
 import dev.rota.coordinator.security.AuthorityTrust;
 import dev.rota.coordinator.security.PrivateFiles;
 import dev.rota.coordinator.security.VerifiedCertificateCache;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.net.TlsCredentials;
 import io.grpc.BindableService;
 import io.grpc.Server;
@@ -126,11 +127,12 @@ public final class GrpcServer implements AutoCloseable {
     private static ExecutorService threads() {
         AtomicInteger made = new AtomicInteger();
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                MAX_THREADS, MAX_THREADS, THREAD_IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "calls-" + made.incrementAndGet());
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                MAX_THREADS,
+                MAX_THREADS,
+                THREAD_IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                task -> DaemonThreads.thread("calls-" + made.incrementAndGet(), task));
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

@@ -4,7 +4,6 @@ import java.io.IOException;
 
 /** Thrown when a journal file is corrupt. */
 public final class DamagedJournalException extends IOException {
-    private static final long serialVersionUID = 1L;
 
     public DamagedJournalException(String message) {
         super(message

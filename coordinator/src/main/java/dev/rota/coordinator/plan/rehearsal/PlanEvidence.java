@@ -14,9 +14,9 @@ import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Verdict;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.plan.PlanResult;
+import dev.rota.internal.Labelled;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -24,15 +24,11 @@ import java.util.function.Predicate;
 /** Finds the best evidence that the hops of an upgrade can be soft, and can be rolled back with their data. */
 public record PlanEvidence(Plan plan, Optional<Recipe> recipe, Rehearsals rehearsals) {
     /** Strongest first. */
-    public enum Source {
+    public enum Source implements Labelled {
         REHEARSED,
         TESTED,
         PROMISED,
-        UNPROVEN;
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        UNPROVEN
     }
 
     /** The evidence that old and new nodes work together. Release notes that allow a soft upgrade count as a promise. */

@@ -92,14 +92,7 @@ public record RollbackFeasibility(
 
     /** Returns a copy that assumes the old release can be installed, from the catalogue or the nodes' disks. */
     public RollbackFeasibility withOldRelease() {
-        RollbackPath open = new RollbackPath(
-                path.steps(),
-                path.artifact(),
-                path.readsNewerData(),
-                path.whileMixed(),
-                "",
-                path.needsBackup(),
-                path.endsAtDrain());
+        RollbackPath open = path.withObstacle("");
         return new RollbackFeasibility(from, to, mode, open, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 
@@ -117,14 +110,8 @@ public record RollbackFeasibility(
             return this;
         }
         boolean mixed = holders.stream().anyMatch(n -> !changed.contains(n) && !upgradedBefore.contains(n));
-        RollbackPath known = new RollbackPath(
-                path.steps(),
-                path.artifact(),
-                path.readsNewerData() || mixed,
-                false,
-                path.obstacle(),
-                path.needsBackup(),
-                path.endsAtDrain());
+        RollbackPath known =
+                path.withReadsNewerData(path.readsNewerData() || mixed).withWhileMixed(false);
         return new RollbackFeasibility(from, to, mode, known, planned, oneWay, runsSql, holders, upgradedBefore);
     }
 

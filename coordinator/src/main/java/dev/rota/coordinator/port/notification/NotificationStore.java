@@ -2,6 +2,7 @@ package dev.rota.coordinator.port.notification;
 
 import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.domain.notification.NotificationBacklog;
+import dev.rota.internal.Labelled;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -29,27 +30,16 @@ public interface NotificationStore {
     record Delivery(String target, Notification notice, Result result, int attempt, Instant at, String said) {}
 
     /** The outcome of an attempt. */
-    enum Result {
+    enum Result implements Labelled {
         /** The target has accepted the notification. */
-        DELIVERED("delivered"),
+        DELIVERED,
         /** The delivery will be retried. */
-        RETRYING("retrying"),
+        RETRYING,
         /** The delivery was abandoned. */
-        FAILED("failed");
-
-        private final String label;
-
-        Result(String label) {
-            this.label = label;
-        }
-
-        /** The word for operators, JSON and the log. */
-        public String label() {
-            return label;
-        }
+        FAILED;
 
         public static Optional<Result> of(String label) {
-            return List.of(values()).stream().filter(r -> r.label.equals(label)).findFirst();
+            return Labelled.find(values(), label);
         }
     }
 }

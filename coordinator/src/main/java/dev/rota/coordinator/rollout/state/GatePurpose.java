@@ -1,37 +1,26 @@
 package dev.rota.coordinator.rollout.state;
 
-import java.util.Arrays;
+import dev.rota.internal.Labelled;
 import java.util.Optional;
 
 /** The transition that a gate guards. */
-public enum GatePurpose {
+public enum GatePurpose implements Labelled {
     /** Before a node is taken out of service: the others must carry the load. */
-    TAKE_OUT("take-out"),
+    TAKE_OUT,
     /** Before a node leaves: all members agree, and what would remain is complete. */
-    LEAVE("leave"),
+    LEAVE,
     /** Before a node joins: there is a serving peer to join. */
-    JOIN("join"),
+    JOIN,
     /** Before a node returns to service: it runs the right version, and all members see it. */
-    VERIFY("verify"),
+    VERIFY,
     /** Before a drained node is stopped: the quorum still holds without it. */
-    STOP("stop"),
+    STOP,
     /** Before irreversible work: every node runs the target. */
-    FINALIZE("finalize"),
+    FINALIZE,
     /** After a turn: no smoke test has begun to fail on any serving node. */
-    SMOKE("smoke"),
+    SMOKE,
     /** After a turn, before the rollout continues: the metric gates pass. */
-    METRICS("metrics");
-
-    private final String label;
-
-    GatePurpose(String label) {
-        this.label = label;
-    }
-
-    /** The name used in the journal and in reports. */
-    public String label() {
-        return label;
-    }
+    METRICS;
 
     /** Whether it evaluates a finished turn instead of guarding a step. */
     public boolean followsTurn() {
@@ -39,6 +28,6 @@ public enum GatePurpose {
     }
 
     public static Optional<GatePurpose> of(String label) {
-        return Arrays.stream(values()).filter(p -> p.label.equals(label)).findFirst();
+        return Labelled.find(values(), label);
     }
 }

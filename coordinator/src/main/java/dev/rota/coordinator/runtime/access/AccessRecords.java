@@ -57,7 +57,7 @@ public final class AccessRecords {
     /** Adds a change to the running transaction, unless the request is a duplicate. */
     public void put(String requestId, Access changed) throws Refusal {
         var unused = proposer.propose(
-                new Entry.RegistryChanged(requestId, "", state.get().registry().with(changed)));
+                new Entry.RegistryChanged(requestId, "", state.get().registry().withAccess(changed)));
     }
 
     /** Adds a coordinator's address for agents and operators to the running transaction. */

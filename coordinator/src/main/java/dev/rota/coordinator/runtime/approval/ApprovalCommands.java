@@ -140,7 +140,7 @@ public final class ApprovalCommands {
         if (!rejection.isEmpty()
                 && plan.operation() instanceof Operation.Upgrade
                 && plan.to().compareTo(plan.from()) > 0) {
-            registry = registry.with(registry.releases()
+            registry = registry.withReleases(registry.releases()
                     .with(new ReleaseVeto(
                             plan.product(),
                             plan.cluster(),
@@ -151,6 +151,6 @@ public final class ApprovalCommands {
                             approval.at())));
         }
         proposer.propose(new Entry.RegistryChanged(
-                "", plan.id(), registry.with(registry.approvals().with(approval, known))));
+                "", plan.id(), registry.withApprovals(registry.approvals().with(approval, known))));
     }
 }

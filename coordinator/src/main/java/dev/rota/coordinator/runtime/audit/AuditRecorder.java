@@ -194,7 +194,7 @@ public final class AuditRecorder implements Proposer.Interceptor {
             // Its registry was derived before the open requests were added.
             AuditLog log = proposer.visibleState().registry().audit();
             return new Entry.RegistryChanged(
-                    change.requestId(), change.subject(), change.registry().with(log));
+                    change.requestId(), change.subject(), change.registry().withAudit(log));
         }
         return entry;
     }
@@ -220,7 +220,7 @@ public final class AuditRecorder implements Proposer.Interceptor {
             if (log.isPresent()) {
                 writing = true;
                 try {
-                    proposer.propose(new Entry.RegistryChanged("", "", registry.with(log.get())));
+                    proposer.propose(new Entry.RegistryChanged("", "", registry.withAudit(log.get())));
                 } finally {
                     writing = false;
                 }

@@ -51,19 +51,12 @@ public final class RestoreCheck {
     /** Puts the conflict, if there is one, first in an explanation, and leaves abort as the only answer. */
     public static WaitExplanation explain(WaitExplanation why, RolloutState rollout, Function<String, LiveNode> nodes) {
         return conflict(rollout, nodes)
-                .map(conflict -> new WaitExplanation(
-                        why.code(),
-                        why.state(),
-                        why.awaited(),
-                        why.since(),
-                        why.node(),
-                        why.phase(),
-                        Stream.concat(
+                .map(conflict -> why.withEvidence(Stream.concat(
                                         Stream.of(conflict)
                                                 .filter(c -> !why.waitingFor().contains(c)),
                                         why.evidence().stream())
-                                .toList(),
-                        why.answers().stream()
+                                .toList())
+                        .withAnswers(why.answers().stream()
                                 .filter(a -> a.name().equals("abort"))
                                 .toList()))
                 .orElse(why);

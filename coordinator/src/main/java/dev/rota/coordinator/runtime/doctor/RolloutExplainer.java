@@ -36,7 +36,8 @@ public record RolloutExplainer(
         RolloutState s = withCurrentBan(stored);
         WaitExplanation why = WaitExplanation.explain(
                         s, state.get().calendar(), n -> agents.node(n).connected(), clock.now(), recipes.status(s))
-                .withEvidence(OutsideChanges.whileWaiting(s, n -> agents.node(n).observation()));
+                .withEvidenceFirst(
+                        OutsideChanges.whileWaiting(s, n -> agents.node(n).observation()));
         return journal.full()
                 .filter(cause -> !s.status().ended())
                 .map(cause -> journalFull(why, cause))

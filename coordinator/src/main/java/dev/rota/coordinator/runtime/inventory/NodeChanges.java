@@ -198,7 +198,7 @@ public final class NodeChanges {
                         "its machine was replaced",
                         clock.now().truncatedTo(ChronoUnit.MILLIS));
         proposer.propose(
-                new Entry.RegistryChanged("", "", state.get().registry().with(access)));
+                new Entry.RegistryChanged("", "", state.get().registry().withAccess(access)));
     }
 
     /** Fails as the removal of the node would, and changes nothing. */
@@ -338,7 +338,7 @@ public final class NodeChanges {
 
     private void store(String requestId, String cluster, InventoryChanges changes, String sentence) throws Refusal {
         proposer.propose(new Entry.RegistryChanged(
-                requestId, cluster, state.get().registry().with(changes)));
+                requestId, cluster, state.get().registry().withInventory(changes)));
         Inventory declared = config.inventory().declared();
         if (!state.get().inventory().equals(declared)) {
             proposer.propose(new Entry.InventoryDeclared(declared));

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.loop;
 
+import dev.rota.internal.DaemonThreads;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -22,11 +23,7 @@ public final class EventLoops {
 
     /** Creates an event loop on a daemon thread. Cancelled timers are removed from its queue. */
     public static ScheduledExecutorService named(String name) {
-        ScheduledThreadPoolExecutor one = new ScheduledThreadPoolExecutor(1, r -> {
-            Thread t = new Thread(r, name);
-            t.setDaemon(true);
-            return t;
-        });
+        ScheduledThreadPoolExecutor one = new ScheduledThreadPoolExecutor(1, DaemonThreads.factory(name));
         one.setRemoveOnCancelPolicy(true);
         return one;
     }

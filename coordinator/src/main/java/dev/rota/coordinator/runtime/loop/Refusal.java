@@ -7,7 +7,6 @@ import java.util.Optional;
 
 /** A rejected request, with a code and a one-sentence message for the operator. */
 public final class Refusal extends Exception {
-    private static final long serialVersionUID = 1L;
 
     private final Kind kind;
     private final String code;

@@ -83,7 +83,7 @@ final class RehearsalRecords {
         Rehearsals kept = all().retaining(cluster -> cluster.equals(r.cluster())
                 || state.inventory().cluster(cluster).isPresent());
         proposer.propose(
-                new Entry.RegistryChanged(requestId, r.id(), state.registry().with(kept.with(r))));
+                new Entry.RegistryChanged(requestId, r.id(), state.registry().withRehearsals(kept.with(r))));
     }
 
     private void announce(Rehearsal r, String event, String text) throws Refusal {

@@ -164,7 +164,7 @@ public final class ReleaseWatches {
             ReleaseRecords changed = change.apply(registry.releases())
                     .only(name -> config.inventory().cluster(name).isPresent());
             if (members.featureLevel() >= FeatureLevel.RELEASE_RECORDS && !changed.equals(registry.releases())) {
-                proposer.propose(new Entry.RegistryChanged("", cluster.name(), registry.with(changed)));
+                proposer.propose(new Entry.RegistryChanged("", cluster.name(), registry.withReleases(changed)));
             }
             return changed;
         });

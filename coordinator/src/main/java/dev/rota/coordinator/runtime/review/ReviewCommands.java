@@ -118,7 +118,7 @@ public final class ReviewCommands {
                 throw denied("the notes forbid a soft upgrade");
             }
             proposer.propose(new Entry.RegistryChanged(
-                    "", review.key(), registry.with(registry.reviews().with(review))));
+                    "", review.key(), registry.withReviews(registry.reviews().with(review))));
             return review;
         });
     }

@@ -40,13 +40,13 @@ public final class AccountChanges {
         }
         // The sessions that are older than the account may be those of another person.
         return known.isPresent()
-                ? before.with(access)
-                : before.with(access).with(before.console().without(operator));
+                ? before.withAccess(access)
+                : before.withAccess(access).withConsole(before.console().without(operator));
     }
 
     /** Ends a user's rights until they sign in again. This is no revocation, because a provider refuses an expired token just as it refuses a disabled person. */
     public static Registry ended(Registry before, Account account) {
-        return before.with(before.access().with(account.ended()))
-                .with(before.console().without(Principal.operator(account.name())));
+        return before.withAccess(before.access().with(account.ended()))
+                .withConsole(before.console().without(Principal.operator(account.name())));
     }
 }

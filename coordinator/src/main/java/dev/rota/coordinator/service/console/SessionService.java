@@ -161,7 +161,7 @@ public final class SessionService {
             ConsoleSession session = session(Digest.sha256(key), proof, SESSION_LIFETIME)
                     .withCookie(members.own(), Digest.sha256(cookie));
             var unused = proposer.propose(new Entry.RegistryChanged(
-                    "", "", registry.with(registry.console().with(session, now))));
+                    "", "", registry.withConsole(registry.console().with(session, now))));
             return cookie;
         });
     }
@@ -254,7 +254,7 @@ public final class SessionService {
 
     private void put(String requestId, ConsoleSessions changed) throws Refusal {
         var unused = proposer.propose(
-                new Entry.RegistryChanged(requestId, "", state.get().registry().with(changed)));
+                new Entry.RegistryChanged(requestId, "", state.get().registry().withConsole(changed)));
     }
 
     /** A random value that cannot be guessed. */

@@ -120,7 +120,7 @@ public final class AccountRenewals {
         } catch (Refusal unanswered) {
             LOG.warn("the rights of {} were not renewed: {}", account.name(), unanswered.getMessage());
             Account kept = Objects.requireNonNull(rotated.get());
-            return registry -> registry.with(registry.access().with(kept));
+            return registry -> registry.withAccess(registry.access().with(kept));
         }
     }
 

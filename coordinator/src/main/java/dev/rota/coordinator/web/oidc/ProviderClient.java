@@ -95,7 +95,6 @@ record ProviderClient(ProviderSettings settings, ProxySettings proxies) {
 
     /** The provider does not accept a code or a refresh token. */
     static final class GrantRefusedException extends BadJOSEException {
-        private static final long serialVersionUID = 1L;
 
         GrantRefusedException(String message) {
             super(message);

@@ -371,7 +371,7 @@ class DataRulesTest {
         c.drive.apply(new Entry.RegistryChanged(
                 "",
                 "chat",
-                registry.with(registry.inventory()
+                registry.withInventory(registry.inventory()
                         .with(
                                 "n2",
                                 new InventoryChanges.Replacement(c.drive.now().plusSeconds(1), List.of())))));

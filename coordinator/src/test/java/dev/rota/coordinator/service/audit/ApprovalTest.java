@@ -317,7 +317,7 @@ final class ApprovalTest {
                     Registry before = c.stateReader().get().registry();
                     return c.proposer()
                             .propose(new Entry.RegistryChanged(
-                                    "", "", before.with(before.access().with(revocation))));
+                                    "", "", before.withAccess(before.access().with(revocation))));
                 })
                 .join();
     }

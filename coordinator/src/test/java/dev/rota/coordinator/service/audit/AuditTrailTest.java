@@ -164,7 +164,7 @@ final class AuditTrailTest {
                     Registry before = c.stateReader().get().registry();
                     return c.proposer()
                             .propose(new Entry.RegistryChanged(
-                                    "", "", before.with(before.access().with(change))));
+                                    "", "", before.withAccess(before.access().with(change))));
                 })
                 .join();
 

@@ -1,8 +1,8 @@
 package dev.rota.agent.action.compose.model;
 
+import dev.rota.internal.Labelled;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,29 +44,21 @@ public record Container(
     private static final Pattern TCP_PORT = Pattern.compile("(\\d{1,5})/tcp");
     private static final String OTHER_CONTAINER = "container:";
 
-    public enum Status {
+    public enum Status implements Labelled {
         CREATED,
         RUNNING,
         PAUSED,
         RESTARTING,
         REMOVING,
         EXITED,
-        DEAD;
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        DEAD
     }
 
-    public enum Health {
+    public enum Health implements Labelled {
         UNCHECKED,
         STARTING,
         HEALTHY,
-        UNHEALTHY;
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        UNHEALTHY
     }
 
     public record State(

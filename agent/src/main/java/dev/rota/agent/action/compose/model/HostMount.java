@@ -1,8 +1,8 @@
 package dev.rota.agent.action.compose.model;
 
+import dev.rota.internal.Labelled;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -12,17 +12,13 @@ import java.util.stream.Stream;
  * @param owner the service, or the container's name if it is outside the application
  */
 public record HostMount(String owner, String path, Path source, boolean writable, Kind kind) {
-    public enum Kind {
+    public enum Kind implements Labelled {
         BIND,
         VOLUME,
         /** It comes from the image, and {@code docker compose down} loses it. */
         ANONYMOUS,
         /** It is mounted only while a container uses it. */
-        REMOTE;
-
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        REMOTE
     }
 
     /** {@code volumes} has the named volumes, by name. */

@@ -1,25 +1,15 @@
 package dev.rota.coordinator.notes.sql;
 
+import dev.rota.internal.Labelled;
 import java.util.Locale;
 import java.util.Optional;
 
 /** The product table layout that SQL statements apply to. */
-public enum Schema {
-    OLD("old"),
-    NEW("new"),
+public enum Schema implements Labelled {
+    OLD,
+    NEW,
     /** Not specified, or both. */
-    ANY("any");
-
-    private final String label;
-
-    Schema(String label) {
-        this.label = label;
-    }
-
-    /** The name in reports. */
-    public String label() {
-        return label;
-    }
+    ANY;
 
     /** The layout a text names, if it names one. */
     public static Optional<Schema> named(String text) {

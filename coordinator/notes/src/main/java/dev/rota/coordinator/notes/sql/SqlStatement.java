@@ -1,5 +1,6 @@
 package dev.rota.coordinator.notes.sql;
 
+import dev.rota.internal.Labelled;
 import java.util.Optional;
 
 /**
@@ -11,27 +12,16 @@ import java.util.Optional;
  */
 public record SqlStatement(String text, int firstLine, int lastLine, Effect effect, Optional<String> problem) {
     /** When a statement may run while nodes take turns. */
-    public enum Effect {
+    public enum Effect implements Labelled {
         /** Additive: runs before the first node. */
-        EXPAND("expand"),
+        EXPAND,
         /** Removes or tightens: runs after the last node. */
-        CONTRACT("contract"),
+        CONTRACT,
         /** Changes rows. */
-        DATA("data"),
+        DATA,
         /** Only reads. */
-        READ("read"),
+        READ,
         /** Session commands, procedures and unknown statements. */
-        OTHER("other");
-
-        private final String label;
-
-        Effect(String label) {
-            this.label = label;
-        }
-
-        /** The name in reports. */
-        public String label() {
-            return label;
-        }
+        OTHER
     }
 }

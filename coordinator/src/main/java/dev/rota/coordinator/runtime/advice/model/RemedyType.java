@@ -1,11 +1,11 @@
 package dev.rota.coordinator.runtime.advice.model;
 
 import dev.rota.coordinator.explain.ControlCommand;
-import java.util.Locale;
+import dev.rota.internal.Labelled;
 import java.util.Optional;
 
 /** The kinds of remedy. The lower-case name is the value of {@code rota recover --choose}, so a constant must not be renamed. */
-public enum RemedyType {
+public enum RemedyType implements Labelled {
     RESUME("Resume"),
     CONFIRM("Confirm the manual steps"),
     RETRY("Retry"),
@@ -51,10 +51,6 @@ public enum RemedyType {
     /** The answer to a rollout that has this name, if there is one. */
     public Optional<ControlCommand> control() {
         return ControlCommand.of(label());
-    }
-
-    public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** A few words for a button. */
