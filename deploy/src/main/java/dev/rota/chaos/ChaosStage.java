@@ -1,5 +1,7 @@
 package dev.rota.chaos;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.rota.demo.Json;
 import dev.rota.demo.Points;
 import dev.rota.demo.Processes.Outcome;
@@ -14,11 +16,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A coordinator, three agents and a cluster of three ejabberd nodes, which can be reset to its initial state. */
 final class ChaosStage extends Stage {
@@ -180,14 +180,7 @@ final class ChaosStage extends Stage {
 
     /** Deletes the database of a stopped node. */
     static void wipe(Node node) throws IOException {
-        try (Stream<Path> files = Files.walk(node.spool())) {
-            List<Path> all = files.sorted(Comparator.reverseOrder())
-                    .filter(f -> !f.equals(node.spool()))
-                    .toList();
-            for (Path file : all) {
-                Files.delete(file);
-            }
-        }
+        MoreFiles.deleteDirectoryContents(node.spool(), RecursiveDeleteOption.ALLOW_INSECURE);
     }
 
     /** Applies the documented repair for a node whose data has diverged: wipe it, then rejoin. */

@@ -1,9 +1,9 @@
 package dev.rota.chaos;
 
+import dev.rota.demo.Processes;
 import dev.rota.demo.ejabberd.Node;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +35,7 @@ final class Disks {
         }
         for (Node node : nodes) {
             Files.createDirectories(node.home());
-            run(
+            Processes.system(
                     "mount",
                     "-t",
                     "tmpfs",
@@ -53,7 +53,7 @@ final class Disks {
         }
         for (Node node : nodes) {
             if (Files.exists(node.root())) {
-                run("umount", "--lazy", node.home().toString());
+                Processes.system("umount", "--lazy", node.home().toString());
             }
         }
     }
@@ -80,13 +80,5 @@ final class Disks {
     /** Deletes the filler file. */
     static void empty(Node node) throws IOException {
         Files.deleteIfExists(node.home().resolve(FILLER));
-    }
-
-    private static void run(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException(String.join(" ", command) + ": " + output.strip());
-        }
     }
 }

@@ -97,7 +97,13 @@ record Hazard(
         private Deed remedy = rig -> {};
         private String remedyText = "";
         private Ending ending = Ending.RETRY;
-        private Expectation expected = new Expectation("", "", "", List.of(), List.of(), OTHERS, false);
+        private String code = "";
+        private String node = "";
+        private String phase = "";
+        private List<String> says = List.of();
+        private List<String> shows = List.of();
+        private int serving = OTHERS;
+        private boolean serversDie;
 
         private Builder(String name, String about) {
             this.name = name;
@@ -131,33 +137,22 @@ record Hazard(
         }
 
         Builder held(String code, String node, String phase, String... says) {
-            expected = new Expectation(
-                    code, node, phase, List.of(says), expected.shows(), expected.serving(), expected.serversDie());
+            this.code = code;
+            this.node = node;
+            this.phase = phase;
+            this.says = List.of(says);
             return this;
         }
 
         Builder shows(String... words) {
-            expected = new Expectation(
-                    expected.code(),
-                    expected.node(),
-                    expected.phase(),
-                    expected.says(),
-                    List.of(words),
-                    expected.serving(),
-                    expected.serversDie());
+            shows = List.of(words);
             return this;
         }
 
         /** Declares that the fault kills serving nodes, and that at least {@code serving} remain. */
         Builder serversDie(int serving) {
-            expected = new Expectation(
-                    expected.code(),
-                    expected.node(),
-                    expected.phase(),
-                    expected.says(),
-                    expected.shows(),
-                    serving,
-                    true);
+            this.serving = serving;
+            serversDie = true;
             return this;
         }
 
@@ -176,7 +171,7 @@ record Hazard(
             return new Hazard(
                     name,
                     about,
-                    expected,
+                    new Expectation(code, node, phase, says, shows, serving, serversDie),
                     List.copyOf(words),
                     needsDisks,
                     before,

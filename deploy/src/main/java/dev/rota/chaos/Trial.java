@@ -1,10 +1,11 @@
 package dev.rota.chaos;
 
-import com.google.gson.JsonElement;
+import com.google.common.collect.Maps;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Following;
 import dev.rota.demo.Json;
 import dev.rota.demo.ServingMonitor;
+import dev.rota.demo.Until;
 import dev.rota.demo.ejabberd.Clients;
 import dev.rota.demo.ejabberd.Node;
 import dev.rota.load.api.ApiFigures;
@@ -22,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 final class Trial {
     private static final int USERS = 20;
     private static final Duration WITHIN = Duration.ofMinutes(5);
-    private static final Duration SETTLED_WITHIN = Duration.ofSeconds(10);
     private static final long LOOK_EVERY_MS = 20;
     private static final String ACCOUNT = "{\"user\":\"o0\",\"host\":\"localhost\"}";
     private static final String AGAIN = "the cause was removed";
@@ -133,7 +133,9 @@ final class Trial {
         }
         XmppFigures xmpp = clients.stopXmpp();
         ApiFigures api = clients.stopApi();
-        List<String> whole = settled(everywhere(rig.product().defaultTarget()));
+        Map<String, String> upgraded =
+                Maps.toMap(rig.product().nodes(), node -> rig.product().defaultTarget());
+        List<String> whole = Until.settled(() -> disorder(upgraded));
         List<String> lost = new ArrayList<>(clients.lostWrites());
         lost.addAll(clients.missingAccounts());
         lost.addAll(rig.estate().missing());
@@ -163,12 +165,6 @@ final class Trial {
                         List.copyOf(wrong),
                         each.hazard().equals(hazard) ? evidence : Map.of()))
                 .toList();
-    }
-
-    private Map<String, String> everywhere(String version) {
-        Map<String, String> versions = new LinkedHashMap<>();
-        rig.product().nodes().forEach(node -> versions.put(node, version));
-        return versions;
     }
 
     private String plan(List<String> more) throws IOException, InterruptedException {
@@ -222,7 +218,7 @@ final class Trial {
         JsonObject why = rig.rota().query("why", cluster);
         if (pending || !code.isEmpty()) {
             throw new IOException("held unexpectedly by " + Json.text(why, "code") + ": " + Json.text(why, "waitingFor")
-                    + " " + strings(why, "evidence"));
+                    + " " + Json.strings(why, "evidence"));
         }
         compare(why);
         mend();
@@ -262,8 +258,8 @@ final class Trial {
             throw new IOException("the rollout ended as " + state + ": " + Json.text(rollback, "why"));
         }
         rolledBack = true;
-        if (!strings(rollback, "nodes").equals(List.of(hazard.expected().node()))) {
-            wrong.add("rolled back " + strings(rollback, "nodes") + ", expected "
+        if (!Json.strings(rollback, "nodes").equals(List.of(hazard.expected().node()))) {
+            wrong.add("rolled back " + Json.strings(rollback, "nodes") + ", expected "
                     + hazard.expected().node());
         }
         if (byPolicy) {
@@ -272,7 +268,7 @@ final class Trial {
             compareWords(sentence);
             mend();
         }
-        wrong.addAll(settled(versionsAfterRollback()));
+        wrong.addAll(Until.settled(() -> disorder(versionsAfterRollback())));
         String cluster = rig.product().cluster();
         String target = rig.product().defaultTarget();
         answer.add("rota plan " + cluster + " --to " + target + " --again '" + AGAIN + "'");
@@ -295,8 +291,7 @@ final class Trial {
 
     /** Runs the exact command that {@code rota why} prints for that answer. */
     private void command(JsonObject why, String name) throws IOException, InterruptedException {
-        for (JsonElement element : Json.list(why, "answers")) {
-            JsonObject each = element.getAsJsonObject();
+        for (JsonObject each : Json.objects(why, "answers")) {
             if (Json.text(each, "name").equals(name)) {
                 String command = Json.text(each, "command");
                 answer.add(command);
@@ -314,7 +309,7 @@ final class Trial {
         Hazard.Expectation expected = hazard.expected();
         code = Json.text(why, "code");
         sentence = Json.text(why, "waitingFor");
-        String all = sentence + "\n" + String.join("\n", strings(why, "evidence"));
+        String all = sentence + "\n" + String.join("\n", Json.strings(why, "evidence"));
         if (!code.equals(expected.code())) {
             wrong.add("held by " + code + ", not by " + expected.code() + ": " + all);
         }
@@ -335,23 +330,6 @@ final class Trial {
         expected.shows().stream()
                 .filter(word -> !all.contains(word))
                 .forEach(word -> wrong.add("neither the sentence nor the evidence contains '" + word + "': " + all));
-    }
-
-    private static List<String> strings(JsonObject object, String field) {
-        List<String> strings = new ArrayList<>();
-        Json.list(object, field).forEach(e -> strings.add(e.getAsString()));
-        return strings;
-    }
-
-    /** The problems that remain after the cluster has had time to settle. */
-    private List<String> settled(Map<String, String> versions) throws IOException, InterruptedException {
-        long end = System.nanoTime() + SETTLED_WITHIN.toNanos();
-        List<String> still = disorder(versions);
-        while (!still.isEmpty() && System.nanoTime() - end < 0) {
-            TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
-            still = disorder(versions);
-        }
-        return still;
     }
 
     private List<String> disorder(Map<String, String> versions) throws InterruptedException {

@@ -1,6 +1,5 @@
 package dev.rota.crash;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import java.io.IOException;
@@ -68,8 +67,8 @@ final class Acknowledged {
     private Map<String, List<String>> ask(String leader) throws IOException, InterruptedException {
         Map<String, JsonObject> known = new TreeMap<>();
         JsonObject list = rig.rota().query("rollouts", "list");
-        for (JsonElement r : Json.list(list, "rollouts")) {
-            known.put(Json.text(r.getAsJsonObject(), "id"), r.getAsJsonObject());
+        for (JsonObject r : Json.objects(list, "rollouts")) {
+            known.put(Json.text(r, "id"), r);
         }
         Map<String, List<String>> lost = new TreeMap<>();
         rollouts.forEach((id, promise) -> {

@@ -1,8 +1,5 @@
 package dev.rota.crash;
 
-import java.util.Arrays;
-import java.util.Optional;
-
 /** A fault injected into a component while a step is running. */
 enum Deed {
     AGENT("agent", "kill -9 of the agent that runs the step, then start"),
@@ -29,9 +26,5 @@ enum Deed {
 
     String about() {
         return about;
-    }
-
-    static Optional<Deed> of(String label) {
-        return Arrays.stream(values()).filter(d -> d.label.equals(label)).findFirst();
     }
 }

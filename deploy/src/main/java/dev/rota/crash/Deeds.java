@@ -46,7 +46,7 @@ final class Deeds {
             case ALL -> killed(all, early, release);
             case PRODUCT -> {
                 rig.product().kill(node);
-                rig.product().startAgain(node);
+                rig.product().startNode(node);
                 release.now();
             }
             case STOPPED -> {

@@ -1,6 +1,5 @@
 package dev.rota.crash;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import dev.rota.demo.Points;
@@ -63,10 +62,9 @@ final class Evidence {
     /** Maps {@code node.phase.attempt} of each dispatched step to the node whose agent ran it. */
     private Map<String, String> ordered() {
         Map<String, String> ordered = new TreeMap<>();
-        for (JsonElement n : Json.list(rollout, "nodes")) {
-            String node = Json.text(n.getAsJsonObject(), "node");
-            for (JsonElement s : Json.list(n.getAsJsonObject(), "steps")) {
-                JsonObject step = s.getAsJsonObject();
+        for (JsonObject n : Json.objects(rollout, "nodes")) {
+            String node = Json.text(n, "node");
+            for (JsonObject step : Json.objects(n, "steps")) {
                 String phase = Json.text(step, "phase");
                 int attempt = (int) Json.number(step, "attempt");
                 attempts.merge(phase + "-" + node, attempt, Math::max);

@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import dev.rota.demo.Following;
 import dev.rota.demo.Json;
 import dev.rota.demo.ServingMonitor;
-import dev.rota.load.KeyValueLoad;
+import dev.rota.demo.standin.Clients;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class Experiment {
     private static final List<String> RELEASES = List.of("1.0", "1.1");
-    private static final KeyValueLoad.Settings LOAD = new KeyValueLoad.Settings(6, 60, Duration.ofMinutes(15));
     private static final int HOLDS_MAX = 8;
     private static final Duration COMMAND_WITHIN = Duration.ofMinutes(3);
     private static final long LOOK_EVERY_MS = 20;
@@ -51,7 +50,7 @@ final class Experiment {
         rig.awaitCalm();
         long begin = System.nanoTime();
         String to = target();
-        rig.product().startLoad(LOAD);
+        rig.product().startLoad(new Clients(6, 60));
         try (ServingMonitor monitor = new ServingMonitor(rig.product()::serving)) {
             for (Trial trial : trials) {
                 rig.points().set(trial.cell().phase(), trial.node(), trial.point());

@@ -1,5 +1,6 @@
 package dev.rota.crash;
 
+import com.google.common.collect.Lists;
 import dev.rota.demo.Points;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,11 +56,7 @@ final class Matrix {
 
     /** Groups cells into rollouts, with one cell per node. */
     static List<List<Cell>> rollouts(List<Cell> cells) {
-        List<List<Cell>> rollouts = new ArrayList<>();
-        for (int first = 0; first < cells.size(); first += CELLS_PER_ROLLOUT) {
-            rollouts.add(cells.subList(first, Math.min(cells.size(), first + CELLS_PER_ROLLOUT)));
-        }
-        return rollouts;
+        return Lists.partition(cells, CELLS_PER_ROLLOUT);
     }
 
     /** A representative subset: every fault, and phases before, during and after a node's time out of service. */

@@ -1,9 +1,9 @@
 package dev.rota.crash;
 
+import com.google.common.collect.ObjectArrays;
 import dev.rota.demo.Network;
+import dev.rota.demo.Processes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -76,12 +76,6 @@ final class Namespaces implements Network {
     }
 
     private static void ip(String... words) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("ip"));
-        command.addAll(List.of(words));
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (process.waitFor() != 0) {
-            throw new IOException(String.join(" ", command) + ": " + output.strip());
-        }
+        Processes.system(ObjectArrays.concat("ip", words));
     }
 }

@@ -4,19 +4,16 @@ import com.google.gson.JsonObject;
 import dev.rota.demo.Json;
 import dev.rota.demo.LoadFigures;
 import dev.rota.demo.ServingMonitor;
+import dev.rota.demo.Until;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /** Checks a finished rollout against independent observations. */
 final class Verdict {
-    private static final Duration SETTLED_WITHIN = Duration.ofSeconds(10);
-    private static final long LOOK_EVERY_MS = 50;
 
     private final CrashStage rig;
     private final JsonObject rollout;
@@ -47,7 +44,7 @@ final class Verdict {
             wrong.add("plan " + plan + " was applied, the newest rollout is of " + Json.text(rollout, "planId"));
         }
         LoadFigures load = rig.product().stopLoad();
-        wrong.addAll(settled(to));
+        wrong.addAll(Until.settled(() -> rig.product().verify(to)));
         monitor.close();
         int out = rig.product().nodes().size() - monitor.fewest().size();
         if (out > 1) {
@@ -77,16 +74,5 @@ final class Verdict {
     /** The counters by name. Each rollout has its own instance. */
     Map<String, Long> evidence() {
         return Collections.unmodifiableMap(evidence);
-    }
-
-    /** The problems that remain after the cluster has had time to settle. */
-    private List<String> settled(String version) throws InterruptedException {
-        long end = System.nanoTime() + SETTLED_WITHIN.toNanos();
-        List<String> still = rig.product().verify(version);
-        while (!still.isEmpty() && System.nanoTime() - end < 0) {
-            TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
-            still = rig.product().verify(version);
-        }
-        return still;
     }
 }

@@ -1,7 +1,6 @@
 package dev.rota.demo;
 
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.rota.demo.console.Transcript;
 import dev.rota.demo.ejabberd.PackagedEjabberd;
@@ -98,12 +97,12 @@ public final class Demo implements Operator.Desk {
 
     /** Reports what is left behind and how to remove it. A run that went as intended leaves nothing unless {@code --keep} was given. */
     private void leave(Harness harness, int exit) throws IOException, InterruptedException {
-        boolean keep = options.keep() && (exit == 0 || exit == Operator.HELD || exit == Operator.ENDED_BADLY);
+        boolean keep = options.keep() && (exit == 0 || exit == Following.HELD || exit == Following.ENDED_BADLY);
         if (keep) {
             harness.leaveRunning();
         }
-        boolean heldOrRolledBack = exit == Operator.HELD
-                || (exit == Operator.ENDED_BADLY
+        boolean heldOrRolledBack = exit == Following.HELD
+                || (exit == Following.ENDED_BADLY
                         && (options.damages() || !options.onFailure().equals("hold")));
         boolean asMeant = exit == 0
                 || exit == Harness.UNAVAILABLE
@@ -120,7 +119,7 @@ public final class Demo implements Operator.Desk {
         if (keep && options.setupOnly()) {
             stage.afterSetup(notes).forEach(out::story);
         } else if (keep) {
-            stage.afterRollout(exit == Operator.HELD, upgradable(exit)).forEach(out::story);
+            stage.afterRollout(exit == Following.HELD, upgradable(exit)).forEach(out::story);
         } else if (asMeant) {
             harness.removeFilesAtExit();
         }
@@ -233,7 +232,7 @@ public final class Demo implements Operator.Desk {
         Product product = stage.product();
         LoadFigures load = product.stopLoad();
         List<String> wrong = new ArrayList<>(wrongSoFar);
-        boolean rolledBack = exit == Operator.ENDED_BADLY
+        boolean rolledBack = exit == Following.ENDED_BADLY
                 && !Json.list(Json.object(rollout(), "rollback"), "nodes").isEmpty();
         boolean upgrades = options.operation() == Options.Operation.UPGRADE;
         if (upgrades && (exit == 0 || rolledBack)) {
@@ -294,8 +293,7 @@ public final class Demo implements Operator.Desk {
         JsonArray path = Json.list(rollout, "path");
         int hop = (int) Json.number(rollout, "hop");
         Map<String, String> versions = new LinkedHashMap<>();
-        for (JsonElement e : Json.list(rollout, "nodes")) {
-            JsonObject node = e.getAsJsonObject();
+        for (JsonObject node : Json.objects(rollout, "nodes")) {
             boolean done = Json.text(node, "state").equals("done");
             versions.put(Json.text(node, "node"), path.get(done ? hop : hop - 1).getAsString());
         }

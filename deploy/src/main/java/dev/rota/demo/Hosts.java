@@ -1,5 +1,6 @@
 package dev.rota.demo;
 
+import dev.rota.internal.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -107,9 +108,7 @@ public final class Hosts {
         List<String> command = new ArrayList<>(enter);
         command.add(script());
         command.addAll(words);
-        site.processes()
-                .run(command, Map.of(), site.directory(), WITHIN, line -> {})
-                .orThrow("building the nodes' packages");
+        site.processes().run(command, site.directory(), WITHIN).orThrow("building the nodes' packages");
     }
 
     /** The parameters of the system recipe for a node's agent. Only the reboot command differs from a real host. */
@@ -166,22 +165,18 @@ public final class Hosts {
 
     /** Handles reboot requests in the background until this process exits. */
     void rebootWhenTold() {
-        Thread power = new Thread(
-                () -> {
-                    try {
-                        while (true) {
-                            reboot();
-                            TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
-                        }
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                },
-                "power");
-        power.setDaemon(true);
-        power.start();
+        DaemonThreads.start("power", () -> {
+            try {
+                while (true) {
+                    reboot();
+                    TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MS);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
     }
 
     /** Each node's package versions and reboot count, for the report. */
@@ -235,10 +230,8 @@ public final class Hosts {
                                 "-f",
                                 "${Version}",
                                 name),
-                        Map.of(),
                         site.directory(),
-                        WITHIN,
-                        line -> {})
+                        WITHIN)
                 .orThrow("dpkg-query");
     }
 

@@ -48,6 +48,12 @@ public final class Json {
                 .toList();
     }
 
+    public static List<String> strings(JsonObject object, String field) {
+        return list(object, field).asList().stream()
+                .map(JsonElement::getAsString)
+                .toList();
+    }
+
     public static JsonObject object(JsonObject object, String field) {
         return field(object, field).map(JsonElement::getAsJsonObject).orElseGet(JsonObject::new);
     }

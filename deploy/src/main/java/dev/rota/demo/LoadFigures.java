@@ -1,6 +1,6 @@
 package dev.rota.demo;
 
-import dev.rota.load.KeyValueLoad;
+import dev.rota.load.Tally;
 
 /**
  * What the clients counted.
@@ -11,12 +11,8 @@ import dev.rota.load.KeyValueLoad;
  * @param maxGapMs longest time between two successes
  */
 public record LoadFigures(long requests, long failedRequests, long lostWrites, long maxGapMs) {
-    /** Converts the figures of a key-value load. */
-    public static LoadFigures of(KeyValueLoad.Figures figures) {
+    public static LoadFigures of(Tally tally, long lostWrites) {
         return new LoadFigures(
-                figures.tally().requests(),
-                figures.tally().failed(),
-                figures.lostWrites(),
-                figures.tally().longestGap().toMillis());
+                tally.requests(), tally.failed(), lostWrites, tally.longestGap().toMillis());
     }
 }

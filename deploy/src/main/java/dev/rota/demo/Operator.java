@@ -8,10 +8,6 @@ import java.util.Optional;
 
 /** Simulates the operator during a rollout: confirms manual steps and repairs injected faults. Leaves any other hold in place. */
 final class Operator {
-    /** The exit code of {@code rota} for a rollout that waits for an operator. */
-    static final int HELD = 7;
-    /** The exit code of {@code rota} for an unsuccessful rollout, including an automatic rollback. */
-    static final int ENDED_BADLY = 6;
 
     private static final String MANUAL_STEP = "MANUAL_STEP";
 
@@ -66,7 +62,7 @@ final class Operator {
     /** Applies a plan, and returns the exit code of the command that decided the outcome. */
     int execute(String plan) throws IOException, InterruptedException {
         int exit = desk.rota("apply", plan, "--wait");
-        while (exit == HELD) {
+        while (exit == Following.HELD) {
             JsonObject hold = Json.object(desk.rollout(), "hold");
             boolean expected = !healed && fault.filter(f -> f.caused(hold)).isPresent();
             faultSeen |= expected;
@@ -86,7 +82,7 @@ final class Operator {
                 break;
             }
         }
-        if (exit == ENDED_BADLY) {
+        if (exit == Following.ENDED_BADLY) {
             JsonObject back = Json.object(desk.rollout(), "rollback");
             faultSeen |= fault.filter(f -> Json.list(back, "nodes").toString().contains("\"" + f.node() + "\""))
                     .isPresent();

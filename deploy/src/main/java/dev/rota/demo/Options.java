@@ -1,6 +1,7 @@
 package dev.rota.demo;
 
 import dev.rota.demo.ejabberd.PackagedSetup;
+import dev.rota.internal.Labelled;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -47,25 +48,14 @@ record Options(
     private static final List<String> ROLLOUT_OPTIONS = List.of(
             "--operation", "--mode", "--to", "--stable", "--fail", "--heal", "--on-failure", "--report", "--rollback");
 
-    enum Operation {
-        UPGRADE("upgrade"),
+    enum Operation implements Labelled {
+        UPGRADE,
         /** Loads changed modules into the running product. */
-        RELOAD("reload"),
+        RELOAD,
         /** Restarts the nodes one at a time. */
-        RESTART("restart"),
+        RESTART,
         /** Updates the operating system packages and reboots the nodes. */
-        PATCH("patch");
-
-        private final String label;
-
-        Operation(String label) {
-            this.label = label;
-        }
-
-        /** The word on the command line and in the report. */
-        String label() {
-            return label;
-        }
+        PATCH
     }
 
     /** A phase that is made to fail on a node, counted from 1. */

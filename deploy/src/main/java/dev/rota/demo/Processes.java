@@ -108,6 +108,12 @@ public final class Processes implements AutoCloseable {
         }
     }
 
+    /** Kills a process and waits for it to exit. */
+    public static void killNow(ProcessHandle process) {
+        process.destroyForcibly();
+        process.onExit().join();
+    }
+
     /** Stops the process of a PID file, if it runs, and waits for it to exit. */
     public static void stopByFile(Path pidFile, Duration grace) throws InterruptedException {
         Optional<ProcessHandle> handle = handleIn(pidFile);
@@ -177,6 +183,20 @@ public final class Processes implements AutoCloseable {
         } finally {
             late.cancel(false);
             process.destroyForcibly();
+        }
+    }
+
+    /** Runs a command without further variables or streaming. */
+    public Outcome run(List<String> command, Path directory, Duration within) throws IOException, InterruptedException {
+        return run(command, Map.of(), directory, within, line -> {});
+    }
+
+    /** Runs a command that changes this machine's mounts or network, and must succeed. */
+    public static void system(String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (process.waitFor() != 0) {
+            throw new IOException(String.join(" ", command) + ": " + output.strip());
         }
     }
 

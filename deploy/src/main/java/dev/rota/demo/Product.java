@@ -57,10 +57,14 @@ public interface Product extends AutoCloseable {
      *
      * @return their directory; empty if the product has none
      */
-    Optional<Path> notes() throws IOException;
+    default Optional<Path> notes() throws IOException {
+        return Optional.empty();
+    }
 
     /** Facts about the cluster that release notes depend on, such as {@code storage} and {@code mnesia}. */
-    Map<String, String> assumptions();
+    default Map<String, String> assumptions() {
+        return Map.of();
+    }
 
     /** Enables external checks of the cluster, if the product has any. Call it before the coordinators start. */
     default void watch() {}
@@ -103,13 +107,17 @@ public interface Product extends AutoCloseable {
      * @param target version the cluster is going to be upgraded to
      * @throws IllegalArgumentException when the product has no such fault
      */
-    void injectFault(String phase, String node, String target) throws IOException;
+    default void injectFault(String phase, String node, String target) throws IOException {
+        throw new IllegalArgumentException("faults cannot be injected into this product");
+    }
 
     /** Removes all injected faults. */
-    void heal() throws IOException;
+    default void heal() throws IOException {}
 
     /** The shell command equivalent to {@link #heal}, for display. */
-    String healCommand();
+    default String healCommand() {
+        return "true";
+    }
 
     /** One line for each node with its response to a direct query. */
     List<String> describeNodes() throws InterruptedException;
@@ -128,6 +136,14 @@ public interface Product extends AutoCloseable {
     Map<String, Object> reportExtras();
 
     /** Stops every process of the product, including those an agent started; returns when they are gone. */
+    void shutDown() throws InterruptedException;
+
     @Override
-    void close();
+    default void close() {
+        try {
+            shutDown();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
 }

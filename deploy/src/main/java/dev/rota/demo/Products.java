@@ -8,27 +8,29 @@ import dev.rota.demo.nextcloud.NextcloudProduct;
 import dev.rota.demo.rabbitmq.RabbitProduct;
 import dev.rota.demo.seafile.SeafileProduct;
 import java.util.List;
+import java.util.function.Function;
 
 /** The products that can be demonstrated, by name. */
 final class Products {
     /** The product with the fewest prerequisites comes first. */
-    static final List<String> NAMES =
-            List.of("sample", "ejabberd", "seafile", "mattermost", "appcircle", "nextcloud", "rabbitmq", "etcd");
+    private static final List<Kind> ALL = List.of(
+            new Kind("sample", SampleProduct::new, SampleProduct.TARGETS, SampleProduct.PHASES),
+            new Kind("ejabberd", EjabberdProduct::new, EjabberdProduct.TARGETS, EjabberdProduct.PHASES),
+            new Kind("seafile", SeafileProduct::new, SeafileProduct.TARGETS, SeafileProduct.PHASES),
+            new Kind("mattermost", MattermostProduct::new, MattermostProduct.TARGETS, MattermostProduct.PHASES),
+            new Kind("appcircle", AppcircleProduct::new, AppcircleProduct.TARGETS, AppcircleProduct.PHASES),
+            new Kind("nextcloud", NextcloudProduct::new, NextcloudProduct.TARGETS, NextcloudProduct.PHASES),
+            new Kind("rabbitmq", RabbitProduct::fromTarballs, RabbitProduct.TARGETS, List.of()),
+            new Kind("etcd", EtcdProduct::new, EtcdProduct.TARGETS, EtcdProduct.PHASES));
+
+    static final List<String> NAMES = ALL.stream().map(Kind::name).toList();
+
+    private record Kind(String name, Function<Site, Product> factory, List<String> targets, List<String> phases) {}
 
     private Products() {}
 
     static Product of(String name, Site site) {
-        return switch (name) {
-            case "appcircle" -> new AppcircleProduct(site);
-            case "ejabberd" -> new EjabberdProduct(site);
-            case "etcd" -> new EtcdProduct(site);
-            case "rabbitmq" -> RabbitProduct.fromTarballs(site);
-            case "nextcloud" -> new NextcloudProduct(site);
-            case "mattermost" -> new MattermostProduct(site);
-            case "sample" -> new SampleProduct(site);
-            case "seafile" -> new SeafileProduct(site);
-            default -> throw none(name);
-        };
+        return kind(name).factory().apply(site);
     }
 
     /** The product for an operation. RabbitMQ needs conda-forge only for an upgrade. */
@@ -40,32 +42,12 @@ final class Products {
 
     /** Versions the cluster can be upgraded to, oldest first. */
     static List<String> targets(String name) {
-        return switch (name) {
-            case "appcircle" -> AppcircleProduct.targets();
-            case "ejabberd" -> EjabberdProduct.targets();
-            case "etcd" -> EtcdProduct.targets();
-            case "rabbitmq" -> RabbitProduct.targets();
-            case "nextcloud" -> NextcloudProduct.targets();
-            case "mattermost" -> MattermostProduct.targets();
-            case "sample" -> SampleProduct.targets();
-            case "seafile" -> SeafileProduct.targets();
-            default -> throw none(name);
-        };
+        return kind(name).targets();
     }
 
     /** The phases that support fault injection, in alphabetical order. */
     static List<String> phases(String name) {
-        return switch (name) {
-            case "appcircle" -> AppcircleProduct.phases();
-            case "ejabberd" -> EjabberdProduct.phases();
-            case "etcd" -> EtcdProduct.phases();
-            case "rabbitmq" -> RabbitProduct.phases();
-            case "nextcloud" -> NextcloudProduct.phases();
-            case "mattermost" -> MattermostProduct.phases();
-            case "sample" -> SampleProduct.phases();
-            case "seafile" -> SeafileProduct.phases();
-            default -> throw none(name);
-        };
+        return kind(name).phases();
     }
 
     /** Whether the product runs on a single host. */
@@ -83,7 +65,10 @@ final class Products {
         return reloads(name) || name.equals("rabbitmq");
     }
 
-    private static IllegalArgumentException none(String name) {
-        return new IllegalArgumentException("there is no product " + name + " to demonstrate");
+    private static Kind kind(String name) {
+        return ALL.stream()
+                .filter(kind -> kind.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no product " + name + " to demonstrate"));
     }
 }

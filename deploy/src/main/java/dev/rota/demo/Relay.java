@@ -1,5 +1,6 @@
 package dev.rota.demo;
 
+import dev.rota.internal.DaemonThreads;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +25,7 @@ final class Relay implements Closeable {
         this.copier = new ProcessBuilder(Stream.concat(enter.stream(), Stream.of("bash", "-c", COPY, target))
                         .toList())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
-        background(this::accept);
+        DaemonThreads.start("relay", this::accept);
     }
 
     String address() {
@@ -39,8 +40,8 @@ final class Relay implements Closeable {
                 Process process = copier.start();
                 InputStream fromClient = client.getInputStream();
                 OutputStream toClient = client.getOutputStream();
-                background(() -> copy(fromClient, process.getOutputStream()));
-                background(() -> copy(process.getInputStream(), toClient));
+                DaemonThreads.start("relay", () -> copy(fromClient, process.getOutputStream()));
+                DaemonThreads.start("relay", () -> copy(process.getInputStream(), toClient));
             } catch (IOException e) {
                 // Closed, or the client's command reports that it got no answer.
             }
@@ -57,12 +58,6 @@ final class Relay implements Closeable {
         } catch (IOException e) {
             // One side has disconnected. Closing notifies the other.
         }
-    }
-
-    private static void background(Runnable task) {
-        Thread thread = new Thread(task, "relay");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     @Override

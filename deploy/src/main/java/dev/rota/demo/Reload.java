@@ -1,6 +1,5 @@
 package dev.rota.demo;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,8 +56,7 @@ final class Reload {
     Map<String, Object> figures(JsonObject rollout, double seconds) throws InterruptedException {
         Map<String, Map<String, String>> after = answers();
         Map<String, Object> byNode = new LinkedHashMap<>();
-        for (JsonElement e : Json.list(rollout, "nodes")) {
-            JsonObject node = e.getAsJsonObject();
+        for (JsonObject node : Json.objects(rollout, "nodes")) {
             String name = Json.text(node, "node");
             JsonObject facts = facts(node);
             Map<String, Object> all = new LinkedHashMap<>();
@@ -95,11 +93,10 @@ final class Reload {
         Map<String, Map<String, String>> after = answers();
         List<String> untouched = new ArrayList<>();
         List<String> back = new ArrayList<>();
-        for (JsonElement e : Json.list(rollout, "nodes")) {
-            JsonObject node = e.getAsJsonObject();
+        for (JsonObject node : Json.objects(rollout, "nodes")) {
             String name = Json.text(node, "node");
-            boolean touched = Json.list(node, "steps").asList().stream()
-                    .map(step -> Json.text(step.getAsJsonObject(), "phase"))
+            boolean touched = Json.objects(node, "steps").stream()
+                    .map(step -> Json.text(step, "phase"))
                     .anyMatch(phase -> phase.equals("install") || phase.equals("reload"));
             (touched ? back : untouched).add(name);
             for (String module : modules) {
@@ -108,14 +105,13 @@ final class Reload {
                 }
             }
         }
-        for (JsonElement e : Json.list(rollout, "reloads")) {
-            JsonObject node = e.getAsJsonObject();
-            for (JsonElement m : Json.list(node, "modules")) {
-                String ran = Json.text(m.getAsJsonObject(), "before");
-                String runs = Json.text(m.getAsJsonObject(), "after");
+        for (JsonObject node : Json.objects(rollout, "reloads")) {
+            for (JsonObject m : Json.objects(node, "modules")) {
+                String ran = Json.text(m, "before");
+                String runs = Json.text(m, "after");
                 if (back.contains(Json.text(node, "node")) && !runs.equals(ran)) {
                     wrong.add("%s runs '%s' of %s, expected %s"
-                            .formatted(Json.text(node, "node"), runs, Json.text(m.getAsJsonObject(), "name"), ran));
+                            .formatted(Json.text(node, "node"), runs, Json.text(m, "name"), ran));
                 }
             }
         }
@@ -158,8 +154,8 @@ final class Reload {
     /** Merges the facts of all steps of a node. Later values win. */
     private static JsonObject facts(JsonObject node) {
         JsonObject all = new JsonObject();
-        for (JsonElement step : Json.list(node, "steps")) {
-            Json.object(step.getAsJsonObject(), "facts").entrySet().forEach(f -> all.add(f.getKey(), f.getValue()));
+        for (JsonObject step : Json.objects(node, "steps")) {
+            Json.object(step, "facts").entrySet().forEach(f -> all.add(f.getKey(), f.getValue()));
         }
         return all;
     }

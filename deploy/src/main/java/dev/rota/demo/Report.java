@@ -2,7 +2,6 @@ package dev.rota.demo;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +46,7 @@ public final class Report {
         fields.put("from", Json.text(rollout, "from"));
         fields.put("to", Json.text(rollout, "to"));
         fields.put("state", Json.text(rollout, "state"));
-        fields.put("rolledBack", rolledBack(rollout));
+        fields.put("rolledBack", Json.strings(Json.object(rollout, "rollback"), "nodes"));
         fields.put("seconds", seconds(rollout));
         fields.put("requests", load.requests());
         fields.put("failedRequests", load.failedRequests());
@@ -171,12 +170,6 @@ public final class Report {
         return lines;
     }
 
-    private static List<String> rolledBack(JsonObject rollout) {
-        return Json.list(Json.object(rollout, "rollback"), "nodes").asList().stream()
-                .map(JsonElement::getAsString)
-                .toList();
-    }
-
     /** What the coordinator itself measured from outside the nodes. */
     private static Optional<Map<String, Object>> probe(JsonObject rollout) {
         JsonObject total = Json.object(Json.object(rollout, "probe"), "total");
@@ -207,11 +200,11 @@ public final class Report {
     /** For each phase the time each node took for it, in the order of the nodes; failed attempts count too. */
     private static Map<String, Map<String, List<Long>>> phases(JsonObject rollout) {
         Map<String, Map<String, Long>> byPhase = new LinkedHashMap<>();
-        for (JsonElement node : Json.list(rollout, "nodes")) {
-            String name = Json.text(node.getAsJsonObject(), "node");
-            for (JsonElement step : Json.list(node.getAsJsonObject(), "steps")) {
-                byPhase.computeIfAbsent(Json.text(step.getAsJsonObject(), "phase"), phase -> new LinkedHashMap<>())
-                        .merge(name, Json.number(step.getAsJsonObject(), "tookMs"), Long::sum);
+        for (JsonObject node : Json.objects(rollout, "nodes")) {
+            String name = Json.text(node, "node");
+            for (JsonObject step : Json.objects(node, "steps")) {
+                byPhase.computeIfAbsent(Json.text(step, "phase"), phase -> new LinkedHashMap<>())
+                        .merge(name, Json.number(step, "tookMs"), Long::sum);
             }
         }
         Map<String, Map<String, List<Long>>> phases = new LinkedHashMap<>();

@@ -1,8 +1,8 @@
 package dev.rota.demo;
 
+import com.google.common.io.Resources;
 import dev.rota.sample.Extension;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,12 +18,7 @@ public final class SampleModules {
 
     /** The class file of a module as the releases ship it. */
     static byte[] original(String module) throws IOException {
-        try (InputStream in = Extension.class.getResourceAsStream("module/" + module + SUFFIX)) {
-            if (in == null) {
-                throw new IOException("the sample product has no module " + module);
-            }
-            return in.readAllBytes();
-        }
+        return Resources.toByteArray(Resources.getResource(Extension.class, "module/" + module + SUFFIX));
     }
 
     /** Writes a variant with {@code word} replaced by {@code instead}. Both must be ASCII and of equal length. */

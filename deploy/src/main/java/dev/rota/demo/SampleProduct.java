@@ -1,7 +1,8 @@
 package dev.rota.demo;
 
-import dev.rota.load.Balancer;
-import dev.rota.load.KeyValueLoad;
+import com.google.common.collect.Maps;
+import dev.rota.demo.standin.Clients;
+import dev.rota.demo.standin.Front;
 import dev.rota.sample.Release;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,46 +21,32 @@ import java.util.TreeSet;
 /** The sample product: nodes on loopback, the small balancer in front of them, clients that write and read keys. */
 public final class SampleProduct implements Product, Reloadable {
     private static final Release INSTALLED = Release.V1_0;
-    private static final String BALANCER = "balancer";
 
     /** The probe interval, which bounds the measurement error at each end of an outage. */
     private static final Duration PROBE_EVERY = Duration.ofMillis(200);
 
-    private static final Duration BALANCER_WITHIN = Duration.ofSeconds(20);
-    private static final KeyValueLoad.Settings LOAD = new KeyValueLoad.Settings(10, 60, Duration.ofMinutes(15));
     /** The phases that support fault injection. Each has a fault of the same name. */
-    private static final List<String> PHASES = List.of("backup", "check", "join", "leave", "start");
+    static final List<String> PHASES = List.of("backup", "check", "join", "leave", "start");
     /** The phases that the new release runs. Their faults affect only that release, so a rollback succeeds. */
     private static final Set<String> RUN_BY_NEW = Set.of("join", "start");
 
+    static final List<String> TARGETS = Arrays.stream(Release.values())
+            .filter(release -> release != INSTALLED)
+            .map(Release::version)
+            .toList();
+
     private final Site site;
     private final SampleNodes nodes;
-    private final int port;
-    private final int adminPort;
+    private final Front front;
     private final List<ReleaseFile> releases = new ArrayList<>();
-    private Optional<KeyValueLoad> load = Optional.empty();
-    private Map<String, Object> extras = Map.of();
+    private Clients clients = new Clients(10, 60);
     private boolean watched;
     private Map<String, Object> settings = Map.of();
 
     public SampleProduct(Site site) {
         this.site = site;
         this.nodes = new SampleNodes(site);
-        this.port = site.ports().next();
-        this.adminPort = site.ports().next();
-    }
-
-    /** Versions the cluster can be upgraded to, oldest first. */
-    static List<String> targets() {
-        return Arrays.stream(Release.values())
-                .filter(release -> release != INSTALLED)
-                .map(Release::version)
-                .toList();
-    }
-
-    /** The phases that support fault injection, in alphabetical order. */
-    static List<String> phases() {
-        return PHASES;
+        this.front = new Front(site);
     }
 
     @Override
@@ -89,7 +76,7 @@ public final class SampleProduct implements Product, Reloadable {
 
     /** Address clients use. */
     public String url() {
-        return "http://127.0.0.1:" + port;
+        return front.url();
     }
 
     /** A node's own URL, bypassing the balancer. */
@@ -170,11 +157,6 @@ public final class SampleProduct implements Product, Reloadable {
     }
 
     @Override
-    public Map<String, String> assumptions() {
-        return Map.of();
-    }
-
-    @Override
     public void watch() {
         watched = true;
     }
@@ -216,56 +198,22 @@ public final class SampleProduct implements Product, Reloadable {
     @Override
     public void startCluster() throws IOException, InterruptedException {
         nodes.startCluster();
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin/java").toString(),
-                "-Drota.site=" + site.directory(),
-                "-Xmx64m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dsun.net.httpserver.nodelay=true",
-                "-Djdk.httpclient.keepalive.timeout=5",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Balancer.class.getName(),
-                String.valueOf(port),
-                String.valueOf(adminPort)));
-        nodes().forEach(node -> command.add(node + "=" + nodes.url(node)));
-        site.processes().start(BALANCER, command, Map.of(), site.directory());
-        Until.holds(
-                "the balancer sees every node",
-                BALANCER_WITHIN,
-                () -> Http.get(balancer() + "/backends")
-                        .map(states -> nodes().stream().allMatch(node -> states.contains(node + " up ")))
-                        .orElse(false));
+        front.start(Maps.toMap(nodes(), nodes::url));
     }
 
     @Override
     public Map<String, String> agentParameters(String node) {
-        return Map.of("root", nodes.home(node).toString(), "address", nodes.address(node), "balancer", balancer());
+        return Map.of("root", nodes.home(node).toString(), "address", nodes.address(node), "balancer", front.admin());
     }
 
     @Override
     public void kill(String node) {
-        Processes.handleIn(nodes.pidFile(node)).ifPresent(process -> {
-            process.destroyForcibly();
-            process.onExit().join();
-        });
-    }
-
-    /** Starts a node's process again and waits until it serves. */
-    public void startAgain(String node) throws IOException, InterruptedException {
-        nodes.start(node);
-        nodes.awaitReady(node);
+        Processes.handleIn(nodes.pidFile(node)).ifPresent(Processes::killNow);
     }
 
     /** How the balancer sees each node; empty when it does not answer. */
     public Map<String, String> backends() throws InterruptedException {
-        Map<String, String> states = new LinkedHashMap<>();
-        for (String line : Http.get(balancer() + "/backends").orElse("").lines().toList()) {
-            String[] words = line.split(" ", -1);
-            states.put(words[0], words[1]);
-        }
-        return states;
+        return front.backends();
     }
 
     /** The nodes that the balancer uses; empty when it does not answer. */
@@ -287,26 +235,19 @@ public final class SampleProduct implements Product, Reloadable {
 
     @Override
     public void startLoad() throws IOException, InterruptedException {
-        startLoad(LOAD);
+        clients.start(url());
     }
 
-    /** Like {@link #startLoad()}, with custom settings. */
-    public void startLoad(KeyValueLoad.Settings settings) throws IOException, InterruptedException {
-        load.ifPresent(KeyValueLoad::close);
-        KeyValueLoad clients = new KeyValueLoad(url(), settings);
-        load = Optional.of(clients);
-        clients.start();
+    /** Like {@link #startLoad()}, with other clients. */
+    public void startLoad(Clients others) throws IOException, InterruptedException {
+        clients.close();
+        clients = others;
+        startLoad();
     }
 
     @Override
     public LoadFigures stopLoad() throws InterruptedException {
-        KeyValueLoad.Figures figures = load.orElseThrow(() -> new IllegalStateException("no load was started"))
-                .stop();
-        load = Optional.empty();
-        if (figures.tally().failed() > 0) {
-            extras = Map.of("failures", figures.tally().reasons());
-        }
-        return LoadFigures.of(figures);
+        return clients.stop();
     }
 
     @Override
@@ -382,9 +323,9 @@ public final class SampleProduct implements Product, Reloadable {
         if (new TreeSet<>(digests.values()).size() != 1) {
             wrong.add("the nodes contain different data: " + digests);
         }
-        String states = Http.get(balancer() + "/backends").orElse("no answer");
+        Map<String, String> states = backends();
         for (String node : nodes()) {
-            if (!states.contains(node + " up ")) {
+            if (!"up".equals(states.get(node))) {
                 wrong.add("the balancer does not use " + node + ": " + states);
             }
         }
@@ -393,22 +334,14 @@ public final class SampleProduct implements Product, Reloadable {
 
     @Override
     public Map<String, Object> reportExtras() {
-        return extras;
+        return clients.failures();
     }
 
     @Override
-    public void close() {
-        load.ifPresent(KeyValueLoad::close);
-        try {
-            site.processes().stop(BALANCER);
-            nodes.stopAll();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private String balancer() {
-        return "http://127.0.0.1:" + adminPort;
+    public void shutDown() throws InterruptedException {
+        clients.close();
+        front.stop();
+        nodes.stopAll();
     }
 
     private Optional<String> ask(String node, String path) throws InterruptedException {

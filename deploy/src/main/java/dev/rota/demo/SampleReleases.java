@@ -1,13 +1,12 @@
 package dev.rota.demo;
 
+import dev.rota.demo.standin.ReleaseArchive;
 import dev.rota.sample.Release;
 import dev.rota.sample.SampleNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.URISyntaxException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,9 +17,6 @@ import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
-import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
-import org.apache.commons.compress.compressors.gzip.GzipParameters;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.lang3.StringUtils;
 import org.jgroups.JChannel;
@@ -28,7 +24,6 @@ import org.jgroups.JChannel;
 /** Builds the sample product's release artifacts from the classes this program itself runs with. */
 final class SampleReleases {
     private static final String PACKAGE = "dev/rota/sample/";
-    private static final int EXECUTABLE = 0755;
     /** Modules every release has. */
     private static final List<String> MODULES = List.of("Clock", "Greeter");
 
@@ -39,37 +34,22 @@ final class SampleReleases {
         Files.createDirectories(directory);
         Path file = directory.resolve("sample-" + release.version() + ".tar.gz");
         // The jars are compressed already.
-        GzipParameters stored = new GzipParameters();
-        stored.setCompressionLevel(Deflater.NO_COMPRESSION);
-        try (OutputStream raw = Files.newOutputStream(file);
-                TarArchiveOutputStream tar = new TarArchiveOutputStream(new GzipCompressorOutputStream(raw, stored))) {
-            add(tar, "VERSION", (release.version() + "\n").getBytes(StandardCharsets.UTF_8), false);
+        try (ReleaseArchive archive = new ReleaseArchive(file, Deflater.NO_COMPRESSION)) {
+            archive.text("VERSION", release.version() + "\n");
             for (String script : List.of("sampled", "samplectl")) {
-                add(tar, "bin/" + script, Files.readAllBytes(repository.resolve("deploy/sample/bin/" + script)), true);
+                archive.add(
+                        "bin/" + script, Files.readAllBytes(repository.resolve("deploy/sample/bin/" + script)), true);
             }
             for (String module : MODULES) {
-                add(tar, "modules/" + module + ".class", SampleModules.original(module), false);
+                archive.add("modules/" + module + ".class", SampleModules.original(module), false);
             }
-            add(tar, "lib/sample.jar", productJar(), false);
+            archive.add("lib/sample.jar", productJar(), false);
             for (Class<?> library : List.of(JChannel.class, TarArchiveEntry.class, IOUtils.class, StringUtils.class)) {
                 Path jar = origin(library);
-                add(tar, "lib/" + jar.getFileName(), Files.readAllBytes(jar), false);
+                archive.add("lib/" + jar.getFileName(), Files.readAllBytes(jar), false);
             }
         }
         return file;
-    }
-
-    private static void add(TarArchiveOutputStream tar, String name, byte[] bytes, boolean executable)
-            throws IOException {
-        TarArchiveEntry entry = new TarArchiveEntry(name);
-        entry.setSize(bytes.length);
-        entry.setModTime(0);
-        if (executable) {
-            entry.setMode(EXECUTABLE);
-        }
-        tar.putArchiveEntry(entry);
-        tar.write(bytes);
-        tar.closeArchiveEntry();
     }
 
     private static byte[] productJar() throws IOException {

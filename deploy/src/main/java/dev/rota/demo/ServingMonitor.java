@@ -1,5 +1,6 @@
 package dev.rota.demo;
 
+import dev.rota.internal.DaemonThreads;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -20,9 +21,7 @@ public final class ServingMonitor implements AutoCloseable {
     }
 
     public ServingMonitor(Probe probe) {
-        Thread thread = new Thread(() -> sample(probe), "serving-monitor");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("serving-monitor", () -> sample(probe));
     }
 
     /**

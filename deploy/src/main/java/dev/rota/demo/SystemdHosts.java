@@ -208,9 +208,7 @@ public final class SystemdHosts implements Network, AutoCloseable {
         if (Files.isDirectory(directory)) {
             List<String> command = List.of(script(repository, "hosts.sh"), "down", directory.toString());
             try (Processes processes = new Processes(workDirectory)) {
-                processes
-                        .run(command, Map.of(), workDirectory, TIMEOUT, line -> {})
-                        .orThrow("hosts.sh down");
+                processes.run(command, workDirectory, TIMEOUT).orThrow("hosts.sh down");
             }
         }
     }
@@ -235,6 +233,6 @@ public final class SystemdHosts implements Network, AutoCloseable {
     }
 
     private Processes.Outcome execute(List<String> command) throws IOException, InterruptedException {
-        return site.processes().run(command, Map.of(), site.directory(), TIMEOUT, line -> {});
+        return site.processes().run(command, site.directory(), TIMEOUT);
     }
 }

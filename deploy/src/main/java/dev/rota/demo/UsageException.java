@@ -4,7 +4,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Invalid arguments of {@code demo.sh}, {@code crash.sh} or {@code chaos.sh}. */
 public final class UsageException extends Exception {
-    private static final long serialVersionUID = 1L;
 
     public UsageException(String message) {
         super(message);

@@ -1,5 +1,6 @@
 package dev.rota.load;
 
+import dev.rota.internal.DaemonThreads;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -63,8 +64,7 @@ public final class KeyValueLoad implements AutoCloseable {
         tally = new Tally(now);
         for (int c = 0; c < settings.clients(); c++) {
             List<Key> own = keys.subList(c * KEYS_PER_CLIENT, (c + 1) * KEYS_PER_CLIENT);
-            Thread client = new Thread(() -> work(own, now), "client-" + c);
-            client.setDaemon(true);
+            Thread client = DaemonThreads.thread("client-" + c, () -> work(own, now));
             client.start();
             clients.add(client);
         }
@@ -94,10 +94,6 @@ public final class KeyValueLoad implements AutoCloseable {
         } finally {
             writers.shutdownNow();
         }
-    }
-
-    public Tally tally() {
-        return tally;
     }
 
     /** Stops the clients and verifies every accepted write. */

@@ -2,7 +2,6 @@ package dev.rota.sample;
 
 /** A rejected request, with the HTTP status and a one-sentence message. */
 final class Refused extends Exception {
-    private static final long serialVersionUID = 1L;
 
     private final int status;
 

@@ -65,7 +65,7 @@ final class Server {
 
     private void run(String... words) throws IOException, InterruptedException {
         ground.processes()
-                .run(command(words), Map.of(), ground.directory(), SETUP_WITHIN, line -> {})
+                .run(command(words), ground.directory(), SETUP_WITHIN)
                 .orThrow("rota-coordinator " + words[0]);
     }
 

@@ -35,7 +35,7 @@ class OperatorTest {
             return switch (words[0] + " " + words[1]) {
                 case "apply P", "rollouts watch" -> {
                     current = holds.isEmpty() ? DONE : holds.pop();
-                    yield current.equals(DONE) ? 0 : Operator.HELD;
+                    yield current.equals(DONE) ? 0 : Following.HELD;
                 }
                 case "rollouts confirm", "rollouts retry" -> refusal;
                 default -> 0;
@@ -86,7 +86,7 @@ class OperatorTest {
     @Test
     void confirmsNoOtherHold() throws IOException, InterruptedException {
         Fake desk = new Fake("AGENT_SILENT n1 start");
-        assertThat(operator(desk, Optional.empty(), false).execute("P")).isEqualTo(Operator.HELD);
+        assertThat(operator(desk, Optional.empty(), false).execute("P")).isEqualTo(Following.HELD);
         assertThat(desk.done).containsExactly("apply P --wait", "why chat");
         assertThat(desk.said)
                 .containsExactly(
@@ -104,7 +104,7 @@ class OperatorTest {
     void leavesARolloutHeldThatWasToFail() throws IOException, InterruptedException {
         Fake desk = new Fake(MANUAL, START_FAILED);
         Operator operator = operator(desk, Optional.of(START_ON_N2), false);
-        assertThat(operator.execute("P")).isEqualTo(Operator.HELD);
+        assertThat(operator.execute("P")).isEqualTo(Following.HELD);
         assertThat(operator.wrong()).isEmpty();
         assertThat(desk.done).doesNotContain("heal", "rollouts retry chat");
     }
@@ -118,7 +118,7 @@ class OperatorTest {
         assertThat(desk.done).containsSubsequence("heal", "rollouts retry chat", "rollouts confirm chat --all");
 
         Fake again = new Fake(START_FAILED, START_FAILED);
-        assertThat(operator(again, Optional.of(START_ON_N2), true).execute("P")).isEqualTo(Operator.HELD);
+        assertThat(operator(again, Optional.of(START_ON_N2), true).execute("P")).isEqualTo(Following.HELD);
         assertThat(again.done).containsOnlyOnce("heal");
     }
 
@@ -126,7 +126,7 @@ class OperatorTest {
     void healsNothingElse() throws IOException, InterruptedException {
         Fake desk = new Fake("STEP_FAILED n1 start");
         Operator operator = operator(desk, Optional.of(START_ON_N2), true);
-        assertThat(operator.execute("P")).isEqualTo(Operator.HELD);
+        assertThat(operator.execute("P")).isEqualTo(Following.HELD);
         assertThat(operator.wrong()).containsExactly("expected phase start to fail on n2, but it did not");
         assertThat(desk.done).doesNotContain("heal", "rollouts retry chat");
     }

@@ -382,7 +382,7 @@ class ConsoleIT {
         assertSound(admin);
         admin.follow("#instead a");
         assertThat(admin.text("#remedy")).contains("roll back to 1.0");
-        scene.product().startAgain("n3");
+        scene.product().startNode("n3");
     }
 
     private void rollBackFromTheHistory() throws IOException, InterruptedException {

@@ -131,16 +131,6 @@ final class MattermostHost implements Product {
     }
 
     @Override
-    public Optional<Path> notes() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Map<String, String> assumptions() {
-        return Map.of();
-    }
-
-    @Override
     public Map<String, Object> reportExtras() {
         return Map.of();
     }
@@ -171,7 +161,7 @@ final class MattermostHost implements Product {
     }
 
     @Override
-    public void close() {
+    public void shutDown() {
         hosts.close();
     }
 }

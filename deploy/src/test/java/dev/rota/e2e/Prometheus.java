@@ -113,7 +113,7 @@ final class Prometheus implements AutoCloseable {
     }
 
     private Outcome run(List<String> command) throws IOException, InterruptedException {
-        return site.processes().run(command, Map.of(), site.directory(), WITHIN, line -> {});
+        return site.processes().run(command, site.directory(), WITHIN);
     }
 
     private List<String> command(String program, String... arguments) {

@@ -264,7 +264,7 @@ class ProxyIT {
                 phase,
                 "--yes"));
         command.addAll(List.of(more));
-        return processes.run(command, Map.of(), directory, Duration.ofMinutes(2), line -> {});
+        return processes.run(command, directory, Duration.ofMinutes(2));
     }
 
     @Test

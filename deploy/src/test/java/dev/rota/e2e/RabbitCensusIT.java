@@ -51,7 +51,7 @@ class RabbitCensusIT {
         String listed = Files.readString(node.resolve("enabled_plugins"));
         try (Processes processes = new Processes(node.resolve("commands"))) {
             List<String> enable = List.of(node.resolve("bin/rabbitmq-plugins").toString(), "enable", plugin);
-            processes.run(enable, Map.of(), node, Scene.LONG, line -> {}).orThrow("rabbitmq-plugins");
+            processes.run(enable, node, Scene.LONG).orThrow("rabbitmq-plugins");
         }
         Files.writeString(node.resolve("enabled_plugins"), listed);
     }

@@ -99,9 +99,7 @@ class RabbitHealthIT {
         Path bin = erlang.prefix().resolve("bin");
         List<String> compile = new ArrayList<>(List.of(bin.resolve("erlc").toString()));
         compile.addAll(List.of(modules));
-        processes
-                .run(compile, Map.of(), directory, Duration.ofMinutes(1), line -> {})
-                .orThrow("erlc");
+        processes.run(compile, directory, Duration.ofMinutes(1)).orThrow("erlc");
         Tools.program(
                 directory,
                 "rabbitmqctl",

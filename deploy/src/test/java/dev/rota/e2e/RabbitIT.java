@@ -137,7 +137,7 @@ class RabbitIT {
     }
 
     private static Processes.Outcome run(Site site, String... command) throws IOException, InterruptedException {
-        return site.processes().run(List.of(command), Map.of(), site.directory(), Scene.LONG, line -> {});
+        return site.processes().run(List.of(command), site.directory(), Scene.LONG);
     }
 
     static Map<String, Long> processes(Product product, Path directory) {

@@ -174,7 +174,7 @@ class RabbitMajorUpgradeIT {
                 List.of(directory.resolve(node + "/bin/" + program).toString()));
         command.addAll(List.of(arguments));
         try (Processes processes = new Processes(directory.resolve("commands"))) {
-            Processes.Outcome outcome = processes.run(command, Map.of(), directory, Scene.LONG, line -> {});
+            Processes.Outcome outcome = processes.run(command, directory, Scene.LONG);
             outcome.orThrow(program);
             return outcome.output();
         }

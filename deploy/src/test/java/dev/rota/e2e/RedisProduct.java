@@ -149,16 +149,6 @@ final class RedisProduct implements Product {
     }
 
     @Override
-    public Optional<Path> notes() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Map<String, String> assumptions() {
-        return Map.of();
-    }
-
-    @Override
     public void startCluster() throws IOException, InterruptedException {
         for (String node : nodes()) {
             start(node, "redis");
@@ -312,7 +302,7 @@ final class RedisProduct implements Product {
 
     /** Redis overwrites its command line and environment, so the stage cannot find the servers that agents have started. */
     @Override
-    public void close() {
+    public void shutDown() {
         writing = false;
         for (String node : nodes()) {
             for (String file : List.of("sentinel.pid", "redis.pid")) {
@@ -340,9 +330,7 @@ final class RedisProduct implements Product {
     }
 
     private String run(List<String> command) throws IOException, InterruptedException {
-        return site.processes()
-                .run(command, Map.of(), site.directory(), WITHIN, line -> {})
-                .output();
+        return site.processes().run(command, site.directory(), WITHIN).output();
     }
 
     private String address(String node) {

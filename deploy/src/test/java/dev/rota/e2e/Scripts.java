@@ -23,8 +23,7 @@ final class Scripts {
     /** Runs a shell command in the repository, and returns its output. Skips the test if this machine cannot have the product. */
     static String run(Path directory, int exit, String command) throws IOException, InterruptedException {
         try (Processes processes = new Processes(directory)) {
-            Processes.Outcome outcome =
-                    processes.run(List.of("sh", "-c", command), Map.of(), Scene.repository(), WITHIN, line -> {});
+            Processes.Outcome outcome = processes.run(List.of("sh", "-c", command), Scene.repository(), WITHIN);
             assumeFalse(outcome.exit() == Harness.UNAVAILABLE, outcome.output());
             assertThat(outcome.exit()).as("%s:%n%s", command, outcome.output()).isEqualTo(exit);
             return outcome.output();

@@ -166,6 +166,6 @@ final class SeafileArchives extends SeafileSetup {
             throws IOException, InterruptedException {
         List<String> words =
                 Stream.concat(command.stream(), Stream.of(arguments)).toList();
-        return site.processes().run(words, Map.of(), site.directory(), WITHIN, line -> {});
+        return site.processes().run(words, site.directory(), WITHIN);
     }
 }

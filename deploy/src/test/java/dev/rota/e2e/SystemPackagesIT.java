@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -211,10 +210,8 @@ class SystemPackagesIT {
         try (Processes processes = new Processes(directory)) {
             Processes.Outcome outcome = processes.run(
                     List.of("bash", "-ec", script, InstalledHost.REPOSITORY.toString()),
-                    Map.of(),
                     target,
-                    Duration.ofMinutes(15),
-                    line -> {});
+                    Duration.ofMinutes(15));
             assumeFalse(outcome.exit() == 77, outcome.output());
             outcome.orThrow("copying the first release");
         }

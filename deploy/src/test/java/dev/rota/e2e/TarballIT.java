@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,9 +69,7 @@ class TarballIT {
         try (Processes processes = new Processes(directory)) {
             List<String> command =
                     List.of("bash", "-ec", script, REPOSITORY.toRealPath().toString());
-            return processes
-                    .run(command, Map.of(), directory, Duration.ofMinutes(30), line -> {})
-                    .orThrow(script);
+            return processes.run(command, directory, Duration.ofMinutes(30)).orThrow(script);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.demo.appcircle;
 
+import com.google.common.io.Resources;
 import dev.rota.demo.Http;
 import dev.rota.demo.LoadFigures;
 import dev.rota.demo.Processes;
@@ -11,14 +12,11 @@ import dev.rota.demo.Until;
 import dev.rota.demo.standin.Clients;
 import dev.rota.demo.standin.ReleasePackage;
 import dev.rota.demo.standin.Tools;
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,11 +27,12 @@ public final class AppcircleProduct implements Product {
     /** The installed version comes first. The path from it to 3.30.0 requires 3.29.0. */
     private static final List<String> VERSIONS = List.of("3.28.3", "3.29.0", "3.30.0");
 
-    private static final List<String> PHASES = List.of("backup", "check", "install", "start", "stop");
+    public static final List<String> PHASES = List.of("backup", "check", "install", "start", "stop");
     private static final Duration WITHIN = Duration.ofMinutes(1);
     private static final String NODE = "n1";
     private static final String PROJECT = "spacetech";
     private static final String NOTES = "release-notes.md";
+    public static final List<String> TARGETS = VERSIONS.subList(1, VERSIONS.size());
 
     private final Site site;
     private final Tools tools;
@@ -47,16 +46,6 @@ public final class AppcircleProduct implements Product {
         this.tools = new Tools(site);
         this.home = site.directory().resolve(NODE);
         this.port = site.ports().next();
-    }
-
-    /** Versions it can be upgraded to, oldest first. */
-    public static List<String> targets() {
-        return VERSIONS.subList(1, VERSIONS.size());
-    }
-
-    /** The phases that support fault injection, in alphabetical order. */
-    public static List<String> phases() {
-        return PHASES;
     }
 
     @Override
@@ -137,12 +126,8 @@ public final class AppcircleProduct implements Product {
     @Override
     public Optional<Path> notes() throws IOException {
         Path directory = Files.createDirectories(site.directory().resolve("notes"));
-        try (InputStream note = AppcircleProduct.class.getResourceAsStream(NOTES)) {
-            if (note == null) {
-                throw new FileNotFoundException("the release notes are missing from the class path");
-            }
-            Files.copy(note, directory.resolve(NOTES));
-        }
+        Files.write(
+                directory.resolve(NOTES), Resources.toByteArray(Resources.getResource(AppcircleProduct.class, NOTES)));
         return Optional.of(directory);
     }
 
@@ -185,12 +170,7 @@ public final class AppcircleProduct implements Product {
 
     @Override
     public Map<String, String> agentEnvironment(String node) {
-        Map<String, String> environment = new LinkedHashMap<>();
-        environment.put(
-                "PATH",
-                home.resolve("bin") + ":"
-                        + Optional.ofNullable(System.getenv("PATH")).orElse("/usr/sbin:/usr/bin:/sbin:/bin"));
-        return environment;
+        return Tools.path(home.resolve("bin"));
     }
 
     @Override
@@ -283,9 +263,7 @@ public final class AppcircleProduct implements Product {
                 volumes().resolve("data.sqlite").toString(),
                 "SELECT * FROM kv WHERE key NOT LIKE '%-client-%' ORDER BY key"));
         return Files.readString(volumes().resolve("data-version"))
-                + site.processes()
-                        .run(command, Map.of(), home, WITHIN, line -> {})
-                        .orThrow("sqlite3");
+                + site.processes().run(command, home, WITHIN).orThrow("sqlite3");
     }
 
     /** Images and volumes of the containers, which are not in the installation. */
@@ -302,12 +280,8 @@ public final class AppcircleProduct implements Product {
     }
 
     @Override
-    public void close() {
+    public void shutDown() throws InterruptedException {
         clients.close();
-        try {
-            Processes.stopByFile(volumes().resolve("pid"), Processes.GRACE);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Processes.stopByFile(volumes().resolve("pid"), Processes.GRACE);
     }
 }

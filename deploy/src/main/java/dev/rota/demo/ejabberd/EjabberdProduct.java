@@ -24,6 +24,8 @@ import java.util.function.Function;
 /** A real ejabberd cluster: nodes on loopback, haproxy in front of them, XMPP sessions and API calls as its load. */
 public final class EjabberdProduct implements Product, Reloadable {
     private static final int USERS = 60;
+    public static final List<String> TARGETS = Kit.VERSIONS.subList(1, Kit.VERSIONS.size());
+    public static final List<String> PHASES = Faults.PHASES;
 
     private final Path notes;
     private final Kit kit;
@@ -41,16 +43,6 @@ public final class EjabberdProduct implements Product, Reloadable {
         this.nodes = new Nodes(site, kit);
         this.modules = new ErlangModules(site, kit);
         this.balancer = new Balancer(site, kit);
-    }
-
-    /** Versions the cluster can be upgraded to, oldest first. */
-    public static List<String> targets() {
-        return Kit.VERSIONS.subList(1, Kit.VERSIONS.size());
-    }
-
-    /** The phases that support fault injection. */
-    public static List<String> phases() {
-        return Faults.PHASES;
     }
 
     /** Adds or overrides the agents' parameters. Call it before the installation is prepared. */
@@ -256,13 +248,9 @@ public final class EjabberdProduct implements Product, Reloadable {
     }
 
     @Override
-    public void close() {
+    public void shutDown() throws InterruptedException {
         clients.ifPresent(Clients::close);
-        try {
-            balancer.stop();
-            nodes.end();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        balancer.stop();
+        nodes.end();
     }
 }

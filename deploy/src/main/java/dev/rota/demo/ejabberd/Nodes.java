@@ -92,12 +92,7 @@ public final class Nodes {
         Path release = Files.createDirectories(node.release(version));
         Path artifact = kit.artifact(version);
         site.processes()
-                .run(
-                        List.of("tar", "--extract", "--file", artifact.toString()),
-                        Map.of(),
-                        release,
-                        COMMAND_WITHIN,
-                        line -> {})
+                .run(List.of("tar", "--extract", "--file", artifact.toString()), release, COMMAND_WITHIN)
                 .orThrow("unpacking " + artifact.getFileName());
         if (more.isPresent()) {
             more.get().writeHello(node.ebin(version), 1);
@@ -168,7 +163,7 @@ public final class Nodes {
         List<String> command = new ArrayList<>(
                 List.of(node.control().toString(), "--config-dir", node.config().toString()));
         command.addAll(List.of(arguments));
-        return site.processes().run(command, Map.of(), node.home(), COMMAND_WITHIN, line -> {});
+        return site.processes().run(command, node.home(), COMMAND_WITHIN);
     }
 
     /** Calls the node's own API; empty unless the call succeeds. */

@@ -136,7 +136,7 @@ public final class PackagedEjabberd implements Product, Reloadable {
     @Override
     public List<ReleaseFile> releases() {
         return setup.upgradable()
-                ? EjabberdProduct.targets().stream()
+                ? EjabberdProduct.TARGETS.stream()
                         .map(version -> ReleaseFile.of(version, hosts.image().resolve("srv/ejabberd-" + version)))
                         .toList()
                 : List.of();
@@ -164,11 +164,6 @@ public final class PackagedEjabberd implements Product, Reloadable {
         Path notes = site.directory().resolve("notes");
         ReleaseNotes.write(notes);
         return Optional.of(notes);
-    }
-
-    @Override
-    public Map<String, String> assumptions() {
-        return Map.of();
     }
 
     @Override
@@ -247,19 +242,6 @@ public final class PackagedEjabberd implements Product, Reloadable {
     }
 
     @Override
-    public void injectFault(String phase, String node, String target) {
-        throw new IllegalArgumentException("faults cannot be injected into a packaged cluster");
-    }
-
-    @Override
-    public void heal() {}
-
-    @Override
-    public String healCommand() {
-        return "true";
-    }
-
-    @Override
     public List<String> describeNodes() throws InterruptedException {
         List<String> lines = new ArrayList<>();
         for (String node : names) {
@@ -298,7 +280,7 @@ public final class PackagedEjabberd implements Product, Reloadable {
     }
 
     @Override
-    public void close() {
+    public void shutDown() {
         load.close();
         hosts.close();
     }

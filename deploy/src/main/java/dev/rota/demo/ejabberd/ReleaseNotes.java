@@ -1,8 +1,7 @@
 package dev.rota.demo.ejabberd;
 
-import java.io.FileNotFoundException;
+import com.google.common.io.Resources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,12 +18,9 @@ final class ReleaseNotes {
         for (String version : VERSIONS) {
             String name = version + "/upgrade.md";
             Files.createDirectories(directory.resolve(version));
-            try (InputStream note = ReleaseNotes.class.getResourceAsStream("notes/" + name)) {
-                if (note == null) {
-                    throw new FileNotFoundException("the release note " + name + " is missing from the class path");
-                }
-                Files.copy(note, directory.resolve(name));
-            }
+            Files.write(
+                    directory.resolve(name),
+                    Resources.toByteArray(Resources.getResource(ReleaseNotes.class, "notes/" + name)));
         }
     }
 }

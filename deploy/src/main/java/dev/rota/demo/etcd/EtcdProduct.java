@@ -2,6 +2,7 @@ package dev.rota.demo.etcd;
 
 import dev.rota.demo.Http;
 import dev.rota.demo.LoadFigures;
+import dev.rota.demo.Processes;
 import dev.rota.demo.Product;
 import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.ServingMonitor;
@@ -15,7 +16,6 @@ import dev.rota.load.Tally;
 import dev.rota.load.etcd.EtcdLoad;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +30,8 @@ public final class EtcdProduct implements Product {
     private static final String TARGET = "3.4.23";
     private static final List<String> PROGRAMS = List.of("etcd", "etcdctl");
     private static final Duration START_WITHIN = Duration.ofMinutes(1);
+    public static final List<String> TARGETS = List.of(TARGET);
+    public static final List<String> PHASES = List.of("start");
 
     private final Site site;
     private final List<Member> members;
@@ -43,16 +45,6 @@ public final class EtcdProduct implements Product {
         this.members = IntStream.rangeClosed(1, site.nodeCount())
                 .mapToObj(number -> new Member(site, number))
                 .toList();
-    }
-
-    /** Versions the cluster can be upgraded to. */
-    public static List<String> targets() {
-        return List.of(TARGET);
-    }
-
-    /** The phases that support fault injection. */
-    public static List<String> phases() {
-        return List.of("start");
     }
 
     public Member member(String name) {
@@ -105,16 +97,6 @@ public final class EtcdProduct implements Product {
     }
 
     @Override
-    public Optional<Path> notes() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Map<String, String> assumptions() {
-        return Map.of();
-    }
-
-    @Override
     public void startCluster() throws IOException, InterruptedException {
         for (Member member : members) {
             member.start();
@@ -131,10 +113,7 @@ public final class EtcdProduct implements Product {
 
     @Override
     public void kill(String node) {
-        member(node).process().ifPresent(process -> {
-            process.destroyForcibly();
-            process.onExit().join();
-        });
+        member(node).process().ifPresent(Processes::killNow);
     }
 
     @Override
@@ -151,17 +130,13 @@ public final class EtcdProduct implements Product {
                 EtcdLoad writes = load.orElseThrow()) {
             Tally tally = writes.stop();
             extras = Map.of("fewestMembersUp", (long) majority.fewest().size());
-            return new LoadFigures(
-                    tally.requests(),
-                    tally.failed(),
-                    writes.lost(),
-                    tally.longestGap().toMillis());
+            return LoadFigures.of(tally, writes.lost());
         }
     }
 
     @Override
     public void injectFault(String phase, String node, String target) throws IOException {
-        if (!phases().contains(phase)) {
+        if (!PHASES.contains(phase)) {
             throw new IllegalArgumentException("etcd cannot be made to fail in " + phase);
         }
         Files.writeString(member(node).fault(), target);
@@ -209,7 +184,7 @@ public final class EtcdProduct implements Product {
     }
 
     @Override
-    public void close() {
+    public void shutDown() {
         load.ifPresent(EtcdLoad::close);
         watch.ifPresent(ServingMonitor::close);
         nodes().forEach(this::kill);

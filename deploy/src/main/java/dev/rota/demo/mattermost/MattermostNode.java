@@ -2,6 +2,7 @@ package dev.rota.demo.mattermost;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import dev.rota.demo.Processes;
 import dev.rota.demo.Site;
 import dev.rota.demo.standin.Front;
 import dev.rota.demo.standin.Postgres;
@@ -72,12 +73,7 @@ final class MattermostNode {
     void install(Path artifact, Tools tools, Postgres postgres, Front front) throws IOException, InterruptedException {
         Files.createDirectories(fault(""));
         site.processes()
-                .run(
-                        List.of("tar", "-xzf", artifact.toString(), "-C", home.toString()),
-                        Map.of(),
-                        home,
-                        WITHIN,
-                        line -> {})
+                .run(List.of("tar", "-xzf", artifact.toString(), "-C", home.toString()), home, WITHIN)
                 .orThrow("unpacking " + artifact);
         Files.createDirectories(root().resolve("plugins/calendar"));
         Files.writeString(root().resolve("plugins/calendar/plugin.json"), "{\"id\": \"calendar\"}\n");
@@ -143,12 +139,8 @@ final class MattermostNode {
     }
 
     /** Stops the server process, regardless of its unit's state. */
-    void end() throws InterruptedException {
-        Optional<ProcessHandle> server = made.flatMap(units -> units.process(UNIT));
-        if (server.isPresent()) {
-            server.get().destroyForcibly();
-            server.get().onExit().join();
-        }
+    void end() {
+        made.flatMap(units -> units.process(UNIT)).ifPresent(Processes::killNow);
     }
 
     /** The file that activates a fault while it exists. */

@@ -22,8 +22,10 @@ import java.util.Optional;
 
 /** A high-availability cluster of Mattermost: stand-ins for its servers, a real PostgreSQL that they share, and a load balancer. */
 public final class MattermostProduct implements Product {
-    private static final List<String> PHASES =
+    public static final List<String> PHASES =
             List.of("announce", "backup", "check", "cleanup", "drain", "install", "start", "stop", "undrain");
+    public static final List<String> TARGETS =
+            MattermostReleases.VERSIONS.subList(1, MattermostReleases.VERSIONS.size());
 
     private final Site site;
     private final Tools tools;
@@ -43,16 +45,6 @@ public final class MattermostProduct implements Product {
         for (int i = 1; i <= site.nodeCount(); i++) {
             nodes.add(new MattermostNode(site, "n" + i));
         }
-    }
-
-    /** Versions the cluster can be upgraded to, oldest first. */
-    public static List<String> targets() {
-        return MattermostReleases.VERSIONS.subList(1, MattermostReleases.VERSIONS.size());
-    }
-
-    /** The phases that support fault injection, in alphabetical order. */
-    public static List<String> phases() {
-        return PHASES;
     }
 
     @Override
@@ -103,11 +95,6 @@ public final class MattermostProduct implements Product {
     @Override
     public Optional<Path> notes() throws IOException {
         return Optional.of(MattermostReleases.notes(site.directory().resolve("notes")));
-    }
-
-    @Override
-    public Map<String, String> assumptions() {
-        return Map.of();
     }
 
     @Override
@@ -241,11 +228,6 @@ public final class MattermostProduct implements Product {
         return node(node).root();
     }
 
-    /** Address clients use. */
-    public String url() {
-        return front.url();
-    }
-
     private MattermostNode node(String name) {
         return nodes.stream()
                 .filter(n -> n.name().equals(name))
@@ -254,16 +236,12 @@ public final class MattermostProduct implements Product {
     }
 
     @Override
-    public void close() {
+    public void shutDown() throws InterruptedException {
         clients.close();
-        try {
-            front.stop();
-            for (MattermostNode node : nodes) {
-                node.end();
-            }
-            postgres.stop();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+        front.stop();
+        for (MattermostNode node : nodes) {
+            node.end();
         }
+        postgres.stop();
     }
 }

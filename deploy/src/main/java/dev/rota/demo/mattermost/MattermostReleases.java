@@ -1,12 +1,11 @@
 package dev.rota.demo.mattermost;
 
+import com.google.common.io.Resources;
 import dev.rota.contract.Version;
 import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Site;
 import dev.rota.demo.standin.ReleasePackage;
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,12 +69,9 @@ public final class MattermostReleases {
     /** Writes the notes to that directory. */
     static Path notes(Path directory) throws IOException {
         Files.createDirectories(directory);
-        try (InputStream note = MattermostReleases.class.getResourceAsStream(NOTES)) {
-            if (note == null) {
-                throw new FileNotFoundException("the release note " + NOTES + " is missing from the class path");
-            }
-            Files.copy(note, directory.resolve(NOTES));
-        }
+        Files.write(
+                directory.resolve(NOTES),
+                Resources.toByteArray(Resources.getResource(MattermostReleases.class, NOTES)));
         return directory;
     }
 }

@@ -6,16 +6,14 @@ import dev.rota.demo.Product;
 import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Site;
 import dev.rota.demo.Unavailable;
-import dev.rota.demo.Until;
+import dev.rota.demo.standin.Clients;
 import dev.rota.demo.standin.Haproxy;
 import dev.rota.demo.standin.MariaDb;
 import dev.rota.demo.standin.Mending;
 import dev.rota.demo.standin.Tools;
-import dev.rota.load.KeyValueLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,8 +23,8 @@ import java.util.Optional;
 
 /** Nextcloud on its stand-in: app servers behind haproxy, each with a configuration of its own, all with one database of MariaDB. */
 public final class NextcloudProduct implements Product {
-    private static final KeyValueLoad.Settings LOAD = new KeyValueLoad.Settings(5, 50, Duration.ofMinutes(15));
-    private static final Duration SERVES_WITHIN = Duration.ofSeconds(60);
+    public static final List<String> TARGETS = Releases.VERSIONS.subList(1, Releases.VERSIONS.size());
+    public static final List<String> PHASES = Faults.PHASES;
 
     private final Site site;
     private final Tools tools;
@@ -36,8 +34,7 @@ public final class NextcloudProduct implements Product {
     private final Mending mending;
     private final Faults faults;
     private List<ReleaseFile> releases = List.of();
-    private Optional<KeyValueLoad> load = Optional.empty();
-    private Map<String, Object> extras = Map.of();
+    private final Clients clients = new Clients(5, 50);
 
     public NextcloudProduct(Site site) {
         this.site = site;
@@ -49,16 +46,6 @@ public final class NextcloudProduct implements Product {
         }
         this.mending = new Mending(site);
         this.faults = new Faults(database, mending);
-    }
-
-    /** Versions it can be upgraded to, oldest first. */
-    public static List<String> targets() {
-        return Releases.VERSIONS.subList(1, Releases.VERSIONS.size());
-    }
-
-    /** The phases that support fault injection, in alphabetical order. */
-    public static List<String> phases() {
-        return Faults.PHASES;
     }
 
     @Override
@@ -154,16 +141,6 @@ public final class NextcloudProduct implements Product {
     }
 
     @Override
-    public Optional<Path> notes() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Map<String, String> assumptions() {
-        return Map.of();
-    }
-
-    @Override
     public void startCluster() throws IOException, InterruptedException {
         Map<String, String> servers = new LinkedHashMap<>();
         for (Node node : nodes.values()) {
@@ -171,10 +148,6 @@ public final class NextcloudProduct implements Product {
             servers.put(node.name(), node.address());
         }
         balancer.startWeb(tools, servers, "/status.php");
-        Until.holds(
-                "haproxy sees every app server",
-                SERVES_WITHIN,
-                () -> balancer.serving().equals(servers.keySet()));
     }
 
     @Override
@@ -189,21 +162,12 @@ public final class NextcloudProduct implements Product {
 
     @Override
     public void startLoad() throws IOException, InterruptedException {
-        load.ifPresent(KeyValueLoad::close);
-        KeyValueLoad clients = new KeyValueLoad(balancer.url(), LOAD);
-        load = Optional.of(clients);
-        clients.start();
+        clients.start(balancer.url());
     }
 
     @Override
     public LoadFigures stopLoad() throws InterruptedException {
-        KeyValueLoad.Figures figures = load.orElseThrow(() -> new IllegalStateException("no load was started"))
-                .stop();
-        load = Optional.empty();
-        extras = figures.tally().failed() > 0
-                ? Map.of("failures", figures.tally().reasons())
-                : Map.of();
-        return LoadFigures.of(figures);
+        return clients.stop();
     }
 
     @Override
@@ -255,12 +219,12 @@ public final class NextcloudProduct implements Product {
 
     @Override
     public Map<String, Object> reportExtras() {
-        return extras;
+        return clients.failures();
     }
 
     @Override
-    public void close() {
-        load.ifPresent(KeyValueLoad::close);
+    public void shutDown() throws InterruptedException {
+        clients.close();
         try {
             balancer.stop();
             for (Node node : nodes.values()) {
@@ -271,8 +235,6 @@ public final class NextcloudProduct implements Product {
             database.kill();
         } catch (IOException e) {
             System.err.println("demo: a web server could not be stopped: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

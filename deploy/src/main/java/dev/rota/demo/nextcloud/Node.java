@@ -57,9 +57,7 @@ final class Node {
     void occ(String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(home + "/bin/php", root() + "/occ"));
         command.addAll(List.of(words));
-        site.processes()
-                .run(command, Map.of(), home, COMMAND_WITHIN, line -> {})
-                .orThrow("occ");
+        site.processes().run(command, home, COMMAND_WITHIN).orThrow("occ");
     }
 
     Units units() throws IOException {
@@ -87,12 +85,7 @@ final class Node {
         Tools.program(bin, "php", tools.php());
         MariaDb.installPrograms(tools, bin);
         site.processes()
-                .run(
-                        List.of("tar", "-xzf", artifact.toString(), "-C", home.toString()),
-                        Map.of(),
-                        home,
-                        COMMAND_WITHIN,
-                        line -> {})
+                .run(List.of("tar", "-xzf", artifact.toString(), "-C", home.toString()), home, COMMAND_WITHIN)
                 .orThrow("tar");
         Files.delete(root().resolve("config/CAN_INSTALL"));
         Files.createDirectories(root().resolve("data"));

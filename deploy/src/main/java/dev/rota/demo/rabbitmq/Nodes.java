@@ -2,16 +2,13 @@ package dev.rota.demo.rabbitmq;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import dev.rota.demo.Http;
 import dev.rota.demo.Json;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Site;
 import dev.rota.demo.Until;
 import dev.rota.demo.standin.Tools;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -38,13 +34,11 @@ final class Nodes {
             "rabbitmq-plugins",
             Node.SERVER);
     private static final Duration START_WITHIN = Duration.ofMinutes(3);
-    private static final Duration ASK_WITHIN = Duration.ofSeconds(5);
 
     private final Site site;
     private final Distribution distribution;
     private final int epmdPort;
     private final List<Node> all = new ArrayList<>();
-    private final HttpClient client = HttpClient.newHttpClient();
 
     Nodes(Site site, Distribution distribution) {
         this.site = site;
@@ -113,7 +107,7 @@ final class Nodes {
     private Map<String, String> environment(Node node) {
         Map<String, String> variables = new TreeMap<>();
         variables.put("HOME", node.home().toString());
-        variables.put("PATH", path(node));
+        variables.putAll(Tools.path(node.bin()));
         variables.put("ERL_EPMD_PORT", String.valueOf(epmdPort));
         variables.put("ERL_EPMD_ADDRESS", "127.0.0.1");
         variables.put("ERL_CRASH_DUMP_BYTES", "0");
@@ -137,11 +131,6 @@ final class Nodes {
                 node.home().resolve("enabled_plugins").toString());
         variables.putAll(site.processes().mark());
         return variables;
-    }
-
-    /** The PATH of the node's programs and of its agent. */
-    String path(Node node) {
-        return node.bin() + ":" + Optional.ofNullable(System.getenv("PATH")).orElse("/usr/sbin:/usr/bin:/sbin:/bin");
     }
 
     /** Starts epmd and all nodes, and waits until they have discovered each other. */
@@ -189,16 +178,7 @@ final class Nodes {
 
     /** The response of the node's API; empty if there is none. */
     String ask(Node node, String path) throws InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(node.api() + path))
-                .timeout(ASK_WITHIN)
-                .header("Authorization", AUTHORIZATION)
-                .build();
-        try {
-            HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
-            return answer.statusCode() == 200 ? answer.body() : "";
-        } catch (IOException silent) {
-            return "";
-        }
+        return Http.get(node.api() + path, AUTHORIZATION).orElse("");
     }
 
     /** Kills every node. Their data is no longer needed. */

@@ -6,6 +6,7 @@ import dev.rota.demo.Product;
 import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Site;
 import dev.rota.demo.Unavailable;
+import dev.rota.demo.standin.Tools;
 import dev.rota.load.amqp.AmqpFigures;
 import dev.rota.load.amqp.AmqpLoad;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.Optional;
 /** A real RabbitMQ cluster with quorum queues under load. */
 public final class RabbitProduct implements Product {
     private static final int QUEUES = 4;
+    public static final List<String> TARGETS = List.of(TarballDistribution.TARGET);
 
     private final Distribution distribution;
     private final Nodes nodes;
@@ -45,16 +47,6 @@ public final class RabbitProduct implements Product {
     /** Describes a cluster of Debian's release, which the guide's recipe can restart. */
     public static RabbitProduct fromDebian(Site site) {
         return new RabbitProduct(site, new DebianDistribution(site));
-    }
-
-    /** Versions a cluster {@link #fromTarballs} can be upgraded to. */
-    public static List<String> targets() {
-        return List.of(TarballDistribution.TARGET);
-    }
-
-    /** No phase supports fault injection. */
-    public static List<String> phases() {
-        return List.of();
     }
 
     /** The stable feature flags that are not enabled. */
@@ -114,16 +106,6 @@ public final class RabbitProduct implements Product {
     }
 
     @Override
-    public Optional<Path> notes() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Map<String, String> assumptions() {
-        return Map.of();
-    }
-
-    @Override
     public void startCluster() throws IOException, InterruptedException {
         nodes.start();
     }
@@ -135,7 +117,7 @@ public final class RabbitProduct implements Product {
 
     @Override
     public Map<String, String> agentEnvironment(String node) {
-        return Map.of("PATH", nodes.path(nodes.named(node)));
+        return Tools.path(nodes.named(node).bin());
     }
 
     @Override
@@ -157,19 +139,6 @@ public final class RabbitProduct implements Product {
         extras.put("disabledFeatureFlags", disabledFlags().size());
         return new LoadFigures(
                 figures.confirmed() + figures.refused(), figures.refused(), figures.lost(), figures.maxGapMs());
-    }
-
-    @Override
-    public void injectFault(String phase, String node, String target) {
-        throw new IllegalArgumentException("faults cannot be injected into this product");
-    }
-
-    @Override
-    public void heal() {}
-
-    @Override
-    public String healCommand() {
-        return "true";
     }
 
     @Override
@@ -207,19 +176,12 @@ public final class RabbitProduct implements Product {
 
     @Override
     public void kill(String node) {
-        Processes.handleIn(nodes.named(node).pidFile()).ifPresent(machine -> {
-            machine.destroyForcibly();
-            machine.onExit().join();
-        });
+        Processes.handleIn(nodes.named(node).pidFile()).ifPresent(Processes::killNow);
     }
 
     @Override
-    public void close() {
+    public void shutDown() throws InterruptedException {
         load.ifPresent(AmqpLoad::close);
-        try {
-            nodes.end();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        nodes.end();
     }
 }

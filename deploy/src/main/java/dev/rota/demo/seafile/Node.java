@@ -129,9 +129,7 @@ final class Node {
     }
 
     private void run(List<String> command) throws IOException, InterruptedException {
-        site.processes()
-                .run(command, Map.of(), site.directory(), START_WITHIN, line -> {})
-                .orThrow(command.get(0));
+        site.processes().run(command, site.directory(), START_WITHIN).orThrow(command.get(0));
     }
 
     /** Starts Seafile with its own scripts. */

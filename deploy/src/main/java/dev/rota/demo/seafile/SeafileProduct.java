@@ -6,16 +6,14 @@ import dev.rota.demo.Product;
 import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Site;
 import dev.rota.demo.Unavailable;
-import dev.rota.demo.Until;
+import dev.rota.demo.standin.Clients;
 import dev.rota.demo.standin.Haproxy;
 import dev.rota.demo.standin.MariaDb;
 import dev.rota.demo.standin.Mending;
 import dev.rota.demo.standin.Tools;
-import dev.rota.load.KeyValueLoad;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,8 +28,8 @@ public final class SeafileProduct implements Product {
     /** The installed release, its next maintenance release, and one that needs two migrations. */
     private static final List<String> VERSIONS = List.of("9.0.2", "9.0.16", "11.0.13");
 
-    private static final KeyValueLoad.Settings LOAD = new KeyValueLoad.Settings(5, 50, Duration.ofMinutes(15));
-    private static final Duration SERVES_WITHIN = Duration.ofSeconds(20);
+    public static final List<String> TARGETS = VERSIONS.subList(1, VERSIONS.size());
+    public static final List<String> PHASES = Faults.PHASES;
 
     private final Site site;
     private final SeafileSetup setup;
@@ -42,8 +40,7 @@ public final class SeafileProduct implements Product {
     private final Mending mending;
     private final Faults faults;
     private List<ReleaseFile> releases = List.of();
-    private Optional<KeyValueLoad> load = Optional.empty();
-    private Map<String, Object> extras = Map.of();
+    private final Clients clients = new Clients(5, 50);
 
     public SeafileProduct(Site site) {
         this(site, new SeafileSetup("seafile-server", VERSIONS, "ccnet_db"));
@@ -62,16 +59,6 @@ public final class SeafileProduct implements Product {
         }
         this.mending = new Mending(site);
         this.faults = new Faults(database, mending);
-    }
-
-    /** Versions the cluster can be upgraded to, oldest first. */
-    public static List<String> targets() {
-        return VERSIONS.subList(1, VERSIONS.size());
-    }
-
-    /** The phases that support fault injection, in alphabetical order. */
-    public static List<String> phases() {
-        return Faults.PHASES;
     }
 
     @Override
@@ -167,16 +154,6 @@ public final class SeafileProduct implements Product {
     }
 
     @Override
-    public Optional<Path> notes() {
-        return Optional.empty();
-    }
-
-    @Override
-    public Map<String, String> assumptions() {
-        return Map.of();
-    }
-
-    @Override
     public void startCluster() throws IOException, InterruptedException {
         Map<String, String> servers = new LinkedHashMap<>();
         for (Node node : nodes.values()) {
@@ -186,10 +163,6 @@ public final class SeafileProduct implements Product {
             }
         }
         balancer.startWeb(tools, servers, "/api2/ping/");
-        Until.holds(
-                "haproxy sees every frontend",
-                SERVES_WITHIN,
-                () -> balancer.serving().equals(servers.keySet()));
     }
 
     @Override
@@ -213,21 +186,12 @@ public final class SeafileProduct implements Product {
 
     @Override
     public void startLoad() throws IOException, InterruptedException {
-        load.ifPresent(KeyValueLoad::close);
-        KeyValueLoad clients = new KeyValueLoad(balancer.url(), LOAD);
-        load = Optional.of(clients);
-        clients.start();
+        clients.start(balancer.url());
     }
 
     @Override
     public LoadFigures stopLoad() throws InterruptedException {
-        KeyValueLoad.Figures figures = load.orElseThrow(() -> new IllegalStateException("no load was started"))
-                .stop();
-        load = Optional.empty();
-        extras = figures.tally().failed() > 0
-                ? Map.of("failures", figures.tally().reasons())
-                : Map.of();
-        return LoadFigures.of(figures);
+        return clients.stop();
     }
 
     @Override
@@ -283,21 +247,17 @@ public final class SeafileProduct implements Product {
 
     @Override
     public Map<String, Object> reportExtras() {
-        return extras;
+        return clients.failures();
     }
 
     @Override
-    public void close() {
-        load.ifPresent(KeyValueLoad::close);
-        try {
-            balancer.stop();
-            for (Node node : nodes.values()) {
-                node.host().stop();
-            }
-            database.kill();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    public void shutDown() throws InterruptedException {
+        clients.close();
+        balancer.stop();
+        for (Node node : nodes.values()) {
+            node.host().stop();
         }
+        database.kill();
     }
 
     private Node node(String name) {

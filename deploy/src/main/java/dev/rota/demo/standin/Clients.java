@@ -24,6 +24,7 @@ public final class Clients implements AutoCloseable {
 
     /** Starts the clients against a URL. */
     public void start(String url) throws IOException, InterruptedException {
+        close();
         KeyValueLoad clients = new KeyValueLoad(url, new KeyValueLoad.Settings(count, requestsPerSecond, AT_MOST));
         load = Optional.of(clients);
         clients.start();
@@ -37,11 +38,7 @@ public final class Clients implements AutoCloseable {
         failures = figures.tally().failed() > 0
                 ? Map.of("failures", figures.tally().reasons())
                 : Map.of();
-        return new LoadFigures(
-                figures.tally().requests(),
-                figures.tally().failed(),
-                figures.lostWrites(),
-                figures.tally().longestGap().toMillis());
+        return LoadFigures.of(figures.tally(), figures.lostWrites());
     }
 
     /** The causes of failed requests, for the report. */

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** One version of a conda-forge package with its dependencies, installed in {@link Site#cache} and kept from run to run. */
@@ -80,7 +79,7 @@ public final class CondaEnvironment {
     }
 
     private Processes.Outcome run(List<String> command) throws IOException, InterruptedException {
-        return site.processes().run(command, Map.of(), site.directory(), INSTALL_WITHIN, line -> {});
+        return site.processes().run(command, site.directory(), INSTALL_WITHIN);
     }
 
     private static boolean isOnPath(String program) {

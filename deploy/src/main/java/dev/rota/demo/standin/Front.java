@@ -1,5 +1,6 @@
 package dev.rota.demo.standin;
 
+import com.google.common.collect.Maps;
 import dev.rota.demo.Http;
 import dev.rota.demo.Site;
 import dev.rota.demo.Until;
@@ -8,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -55,12 +57,17 @@ public final class Front {
 
     /** The nodes that get requests. */
     public List<String> serving() throws InterruptedException {
-        return Http.get(admin() + "/backends")
-                .orElse("")
-                .lines()
-                .filter(line -> line.contains(" up "))
-                .map(line -> line.split(" ", -1)[0])
-                .toList();
+        return List.copyOf(Maps.filterValues(backends(), "up"::equals).keySet());
+    }
+
+    /** How the balancer sees each node; empty when it does not answer. */
+    public Map<String, String> backends() throws InterruptedException {
+        Map<String, String> states = new LinkedHashMap<>();
+        for (String line : Http.get(admin() + "/backends").orElse("").lines().toList()) {
+            String[] words = line.split(" ", -1);
+            states.put(words[0], words[1]);
+        }
+        return states;
     }
 
     /** The command that drains or undrains a node. Its arguments are {@code drain} or {@code undrain}, and the node. */
@@ -72,7 +79,7 @@ public final class Front {
         site.processes().stop(NAME);
     }
 
-    private String admin() {
+    public String admin() {
         return "http://127.0.0.1:" + adminPort;
     }
 }

@@ -2,10 +2,12 @@ package dev.rota.demo.standin;
 
 import dev.rota.demo.Http;
 import dev.rota.demo.Site;
+import dev.rota.demo.Until;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -64,12 +66,13 @@ public final class Haproxy {
     }
 
     /**
-     * Starts it in front of web servers.
+     * Starts it in front of web servers, and waits until it uses all of them.
      *
      * @param servers their addresses, by name
      * @param check a path that a working server answers with 200
      */
-    public void startWeb(Tools tools, Map<String, String> servers, String check) throws IOException {
+    public void startWeb(Tools tools, Map<String, String> servers, String check)
+            throws IOException, InterruptedException {
         start(tools.command("haproxy"), """
                 frontend clients
                   mode http
@@ -88,6 +91,10 @@ public final class Haproxy {
                         servers.entrySet().stream()
                                 .map(server -> "  server " + server.getKey() + " " + server.getValue() + " check")
                                 .collect(Collectors.joining("\n"))));
+        Until.holds(
+                "haproxy sees every server",
+                Duration.ofMinutes(1),
+                () -> serving().equals(servers.keySet()));
     }
 
     /** Starts it with these frontend and backend sections. */

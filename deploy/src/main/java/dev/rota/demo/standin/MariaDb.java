@@ -150,13 +150,13 @@ public final class MariaDb {
     public Processes.Outcome tryRoot(String statements) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(tools.command("mariadb"));
         command.addAll(List.of("--no-defaults", "-uroot", "-S", socket().toString(), "-e", statements));
-        return site.processes().run(command, Map.of(), home, WITHIN, line -> {});
+        return site.processes().run(command, home, WITHIN);
     }
 
     private String run(List<String> last, String program, String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(tools.command(program));
         command.addAll(List.of(words));
         command.addAll(last);
-        return site.processes().run(command, Map.of(), home, WITHIN, line -> {}).orThrow(program);
+        return site.processes().run(command, home, WITHIN).orThrow(program);
     }
 }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Shell commands that repair injected faults. The demo runs them, or prints them for the user. */
 public final class Mending {
@@ -32,7 +31,7 @@ public final class Mending {
     public void execute() throws IOException {
         try {
             site.processes()
-                    .run(List.of("sh", "-ec", command()), Map.of(), site.directory(), WITHIN, line -> {})
+                    .run(List.of("sh", "-ec", command()), site.directory(), WITHIN)
                     .orThrow(command());
             commands.clear();
         } catch (InterruptedException e) {

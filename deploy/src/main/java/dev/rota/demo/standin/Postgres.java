@@ -48,7 +48,7 @@ public final class Postgres {
             // The work directory is private to its owner, and the server must traverse it.
             Files.setPosixFilePermissions(site.directory(), PosixFilePermissions.fromString("rwx--x--x"));
             site.processes()
-                    .run(List.of("chown", "-R", "nobody", home.toString()), Map.of(), home, WITHIN, l -> {})
+                    .run(List.of("chown", "-R", "nobody", home.toString()), home, WITHIN)
                     .orThrow("chown");
         }
         run(asNobody(
@@ -113,7 +113,7 @@ public final class Postgres {
     public Processes.Outcome client(String program, String... words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(tools.command(PROGRAMS + program));
         command.addAll(List.of(words));
-        return site.processes().run(command, Map.of(), home, WITHIN, line -> {});
+        return site.processes().run(command, home, WITHIN);
     }
 
     /** The command prefix for a PostgreSQL program. */
@@ -138,6 +138,6 @@ public final class Postgres {
     }
 
     private void run(List<String> command) throws IOException, InterruptedException {
-        site.processes().run(command, Map.of(), home, WITHIN, line -> {}).orThrow(command.toString());
+        site.processes().run(command, home, WITHIN).orThrow(command.toString());
     }
 }

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.zip.GZIPOutputStream;
+import java.util.zip.Deflater;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
+import org.apache.commons.compress.compressors.gzip.GzipParameters;
 
 /** A reproducible tar.gz: the same files always give the same bytes. */
 public final class ReleaseArchive implements AutoCloseable {
@@ -16,7 +18,13 @@ public final class ReleaseArchive implements AutoCloseable {
 
     /** Creates the archive, replacing an existing file. */
     public ReleaseArchive(Path file) throws IOException {
-        tar = new TarArchiveOutputStream(new GZIPOutputStream(Files.newOutputStream(file)));
+        this(file, Deflater.DEFAULT_COMPRESSION);
+    }
+
+    public ReleaseArchive(Path file, int compressionLevel) throws IOException {
+        GzipParameters gzip = new GzipParameters();
+        gzip.setCompressionLevel(compressionLevel);
+        tar = new TarArchiveOutputStream(new GzipCompressorOutputStream(Files.newOutputStream(file), gzip));
         tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
     }
 
@@ -30,7 +38,7 @@ public final class ReleaseArchive implements AutoCloseable {
         add(name, text.getBytes(StandardCharsets.UTF_8), false);
     }
 
-    private void add(String name, byte[] bytes, boolean executable) throws IOException {
+    public void add(String name, byte[] bytes, boolean executable) throws IOException {
         TarArchiveEntry entry = new TarArchiveEntry(name);
         entry.setSize(bytes.length);
         entry.setModTime(0);

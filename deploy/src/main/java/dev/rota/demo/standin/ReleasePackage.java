@@ -1,18 +1,12 @@
 package dev.rota.demo.standin;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.apache.commons.compress.archivers.ArchiveEntry;
-import org.apache.commons.compress.archivers.ArchiveOutputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
@@ -26,17 +20,12 @@ public final class ReleasePackage {
     /** Creates a tar.gz from file contents by name. A name that ends with a slash is a directory. */
     public static Path tarGz(Path file, Map<String, String> texts) throws IOException {
         Files.createDirectories(file.resolveSibling(""));
-        try (OutputStream raw = Files.newOutputStream(file);
-                TarArchiveOutputStream tar = new TarArchiveOutputStream(new GZIPOutputStream(raw))) {
+        try (ReleaseArchive archive = new ReleaseArchive(file)) {
             for (Map.Entry<String, String> text : texts.entrySet()) {
-                byte[] bytes = text.getValue().getBytes(StandardCharsets.UTF_8);
-                TarArchiveEntry entry = new TarArchiveEntry(text.getKey());
-                entry.setSize(bytes.length);
-                entry.setModTime(0);
-                if (!entry.isDirectory()) {
-                    entry.setMode(mode(text.getValue()));
-                }
-                put(tar, entry, bytes);
+                archive.add(
+                        text.getKey(),
+                        text.getValue().getBytes(StandardCharsets.UTF_8),
+                        mode(text.getValue()) == PROGRAM);
             }
         }
         return file;
@@ -52,7 +41,9 @@ public final class ReleasePackage {
                 if (!entry.isDirectory()) {
                     entry.setUnixMode(mode(text.getValue()));
                 }
-                put(zip, entry, text.getValue().getBytes(StandardCharsets.UTF_8));
+                zip.putArchiveEntry(entry);
+                zip.write(text.getValue().getBytes(StandardCharsets.UTF_8));
+                zip.closeArchiveEntry();
             }
         }
         return file;
@@ -74,12 +65,5 @@ public final class ReleasePackage {
 
     private static int mode(String text) {
         return text.startsWith("#!") ? PROGRAM : FILE;
-    }
-
-    private static <E extends ArchiveEntry> void put(ArchiveOutputStream<E> archive, E entry, byte[] bytes)
-            throws IOException {
-        archive.putArchiveEntry(entry);
-        archive.write(bytes);
-        archive.closeArchiveEntry();
     }
 }

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A release as some entries of a directory on this machine.
@@ -37,7 +36,7 @@ public record ReleaseTree(String version, Path directory, List<String> entries) 
     private void run(Site site, List<String> words) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(words);
         command.addAll(entries);
-        Processes.Outcome outcome = site.processes().run(command, Map.of(), directory, WITHIN, line -> {});
+        Processes.Outcome outcome = site.processes().run(command, directory, WITHIN);
         outcome.orThrow(words.get(0));
     }
 }

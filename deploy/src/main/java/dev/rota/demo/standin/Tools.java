@@ -57,16 +57,22 @@ public final class Tools {
         Path script = site.repository().resolve("deploy/lib/debian.sh").toAbsolutePath();
         List<String> command = new ArrayList<>(List.of(script.toString(), tree.toString()));
         command.addAll(packages);
-        Processes.Outcome outcome = site.processes()
-                .run(command, Map.of(), site.directory(), PREPARE_WITHIN, line -> System.err.println("  " + line));
+        prepare(site.processes(), command, site.directory(), "fetching " + String.join(", ", packages));
+    }
+
+    /** Runs a script that fills the cache. Its last line says why, if it cannot on this platform. */
+    public static void prepare(Processes processes, List<String> command, Path directory, String what)
+            throws IOException, InterruptedException, Unavailable {
+        Processes.Outcome outcome =
+                processes.run(command, Map.of(), directory, PREPARE_WITHIN, line -> System.err.println("  " + line));
         if (outcome.exit() == CANNOT) {
             throw new Unavailable(outcome.output()
                     .lines()
                     .reduce((before, last) -> last)
                     .orElse("not supported on this platform")
-                    .replaceFirst("^debian: cannot: ", ""));
+                    .replaceFirst("^\\w+: cannot: ", ""));
         }
-        outcome.orThrow("fetching " + String.join(", ", packages));
+        outcome.orThrow(what);
     }
 
     /** The command prefix for a program of the packages, given by name or by its path below the tree. */

@@ -64,7 +64,7 @@ public final class Units {
     /** Runs {@code systemctl} on a unit. */
     public void systemctl(String verb, String unit) throws IOException, InterruptedException {
         site.processes()
-                .run(List.of(home.resolve("bin/systemctl").toString(), verb, unit), Map.of(), home, WITHIN, line -> {})
+                .run(List.of(home.resolve("bin/systemctl").toString(), verb, unit), home, WITHIN)
                 .orThrow("systemctl " + verb + " " + unit);
     }
 

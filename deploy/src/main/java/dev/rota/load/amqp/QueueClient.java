@@ -10,6 +10,7 @@ import com.rabbitmq.client.Envelope;
 import com.rabbitmq.client.MessageProperties;
 import com.rabbitmq.client.ShutdownSignalException;
 import com.rabbitmq.client.impl.ForgivingExceptionHandler;
+import dev.rota.internal.DaemonThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -58,14 +59,8 @@ final class QueueClient {
                 .toList());
         Collections.rotate(all, first);
         this.nodes = List.copyOf(all);
-        this.publisher = daemon(this::publish, "publish " + queue);
-        this.consumer = daemon(this::consume, "consume " + queue);
-    }
-
-    private static Thread daemon(Runnable work, String name) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        return thread;
+        this.publisher = DaemonThreads.thread("publish " + queue, this::publish);
+        this.consumer = DaemonThreads.thread("consume " + queue, this::consume);
     }
 
     void start() {

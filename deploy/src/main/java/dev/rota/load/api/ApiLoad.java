@@ -1,5 +1,6 @@
 package dev.rota.load.api;
 
+import dev.rota.internal.DaemonThreads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,8 +34,7 @@ public final class ApiLoad implements AutoCloseable {
 
     /** Starts a client that makes a call every {@code pace}. {@code calls} maps a sequence number, from 0, to the call. */
     public void start(String name, Duration pace, LongFunction<ApiCall> calls) {
-        Thread thread = new Thread(() -> work(pace, calls), name);
-        thread.setDaemon(true);
+        Thread thread = DaemonThreads.thread(name, () -> work(pace, calls));
         threads.add(thread);
         thread.start();
     }

@@ -3,6 +3,7 @@ package dev.rota.load.etcd;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.rota.internal.DaemonThreads;
 import dev.rota.load.Tally;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,8 +42,7 @@ public final class EtcdLoad implements AutoCloseable {
     public void start() throws IOException, InterruptedException {
         for (int i = 0; i < members.size(); i++) {
             int writer = i;
-            Thread thread = new Thread(() -> write(writer), "etcd-writer-" + i);
-            thread.setDaemon(true);
+            Thread thread = DaemonThreads.thread("etcd-writer-" + i, () -> write(writer));
             writers.add(thread);
             thread.start();
         }

@@ -23,7 +23,6 @@ record Login(Endpoints endpoints, String domain, String user, String password, S
 
     /** The server refused the account. */
     static final class Refused extends IOException {
-        private static final long serialVersionUID = 1L;
 
         Refused(String message) {
             super(message);

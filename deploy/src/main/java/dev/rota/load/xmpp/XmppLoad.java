@@ -1,5 +1,6 @@
 package dev.rota.load.xmpp;
 
+import dev.rota.internal.DaemonThreads;
 import dev.rota.load.Endpoints;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -25,11 +26,8 @@ public final class XmppLoad implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private final Tally tally = new Tally();
     private final CountDownLatch firstLogins;
-    private final ScheduledExecutorService senders = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "xmpp-senders");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService senders =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.factory("xmpp-senders"));
     private final String domain;
     private final Duration pace;
 
@@ -50,8 +48,7 @@ public final class XmppLoad implements AutoCloseable {
             Login login = new Login(endpoints, domain, "u" + i, password, "load");
             XmppSession session = new XmppSession(login, tally, firstLogins, i);
             sessions.add(session);
-            Thread thread = new Thread(session, "xmpp-u" + i);
-            thread.setDaemon(true);
+            Thread thread = DaemonThreads.thread("xmpp-u" + i, session);
             threads.add(thread);
         }
     }

@@ -16,7 +16,7 @@ class ReleaseNotesTest {
         List<String> path = Recipes.load(null).find("ejabberd").orElseThrow().versioning().path().releases().stream()
                 .map(Version::toString)
                 .toList();
-        List<String> targets = EjabberdProduct.targets();
+        List<String> targets = EjabberdProduct.TARGETS;
         assertThat(ReleaseNotes.VERSIONS)
                 .isEqualTo(path.subList(
                         path.indexOf(Kit.VERSIONS.get(0)) + 1, path.indexOf(targets.get(targets.size() - 1)) + 1));
