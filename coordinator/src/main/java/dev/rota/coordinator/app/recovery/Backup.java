@@ -9,6 +9,7 @@ import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.runtime.catalogue.ReferencedArtifacts;
 import dev.rota.file.Digests;
+import dev.rota.input.EncodedText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,7 +95,7 @@ record Backup(Path file, BackupManifest manifest, JournalState state, String con
                 file,
                 BackupManifest.parse(part(contents, BackupLayout.MANIFEST)),
                 JournalState.restore(part(contents, BackupLayout.STATE)),
-                new String(config, StandardCharsets.UTF_8),
+                EncodedText.of(config).decodeLeniently(),
                 files);
     }
 
