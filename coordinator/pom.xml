@@ -27,11 +27,6 @@
       <artifactId>rota-notes</artifactId>
     </dependency>
     <dependency>
-      <!-- The console reads scripts with the command line's parser. -->
-      <groupId>dev.rota</groupId>
-      <artifactId>rota-cli</artifactId>
-    </dependency>
-    <dependency>
       <groupId>com.nimbusds</groupId>
       <artifactId>oauth2-oidc-sdk</artifactId>
     </dependency>

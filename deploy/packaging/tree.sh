@@ -35,7 +35,6 @@ jars() {
         [ -f "$jar" ] || fail "$jar is missing; run mvn package"
         echo "$jar"
     done
-    [ "$1" != coordinator ] || echo "$repo/cli/target/rota-cli-$source_version.jar"
     for jar in "$repo/$1"/target/lib/*.jar; do
         [[ ${jar##*/} == rota-* ]] || echo "$jar"
     done

@@ -36,6 +36,7 @@ import dev.rota.internal.ReplacedFacts;
 import dev.rota.internal.release.ImageNames;
 import dev.rota.internal.release.ImageTag;
 import dev.rota.net.HttpCall;
+import dev.rota.option.PlanOption;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
@@ -110,6 +111,7 @@ class ArchitectureTest {
                             ImageNames.class,
                             ImageTag.class,
                             ComposeProducts.class,
+                            PlanOption.class,
                             Markup.class))
                     .or(belongToAnyOf(EncodedText.class, Labelled.class))
                     .or(resideInAnyPackage(PARSING))
@@ -253,14 +255,6 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.eclipse.jetty..");
-
-    @ArchTest
-    static final ArchRule onlyScriptPagesUseTheCommandLine = noClasses()
-            .that()
-            .doNotHaveSimpleName("ScriptPages")
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("dev.rota.cli..");
 
     /** The server is wired in {@code app}. */
     @ArchTest

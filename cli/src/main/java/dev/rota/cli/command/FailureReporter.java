@@ -6,6 +6,7 @@ import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.Json;
 import dev.rota.cli.view.TimeFormat;
+import dev.rota.option.InvalidOption;
 import java.nio.file.InvalidPathException;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ final class FailureReporter implements IExecutionExceptionHandler, IParameterExc
 
     @Override
     public int handleExecutionException(Exception thrown, CommandLine commandLine, ParseResult parseResult) {
-        CommandFailure failure = thrown instanceof CommandFailure known ? known : classify(thrown);
+        CommandFailure failure = thrown instanceof CommandFailure known ? known : classify(thrown, commandLine);
         report(
                 failure,
                 TimeFormat.readable(failure.sentence(), context.console().page()),
@@ -95,7 +96,12 @@ final class FailureReporter implements IExecutionExceptionHandler, IParameterExc
                 + (suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?");
     }
 
-    private static CommandFailure classify(Exception thrown) {
+    private static CommandFailure classify(Exception thrown, CommandLine commandLine) {
+        if (thrown instanceof InvalidOption) {
+            String command = commandLine.getCommandSpec().qualifiedName(" ");
+            return CommandFailure.of(
+                    ExitCode.USAGE, String.valueOf(thrown.getMessage()), "see " + command.replaceFirst(" ", " help "));
+        }
         if (thrown instanceof InvalidPathException) {
             return CommandFailure.of(ExitCode.USAGE, String.valueOf(thrown.getMessage()));
         }

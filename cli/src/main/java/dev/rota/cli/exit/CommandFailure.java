@@ -9,7 +9,6 @@ public final class CommandFailure extends RuntimeException {
 
     private final ExitCode exitCode;
     private final String rotaCode;
-    private final String option;
     private final List<String> hints;
     private final boolean passing;
 
@@ -17,42 +16,35 @@ public final class CommandFailure extends RuntimeException {
             ExitCode exitCode,
             String sentence,
             String rotaCode,
-            String option,
             List<String> hints,
             boolean passing,
             @Nullable Throwable cause) {
         super(sentence, cause);
         this.exitCode = exitCode;
         this.rotaCode = rotaCode;
-        this.option = option;
         this.hints = List.copyOf(hints);
         this.passing = passing;
     }
 
     /** A permanent failure. */
     public static CommandFailure of(ExitCode exitCode, String sentence, String... hints) {
-        return new CommandFailure(exitCode, sentence, "", "", List.of(hints), false, null);
-    }
-
-    /** A usage error in an option, which is named without dashes. */
-    public static CommandFailure invalidOption(String option, String sentence, String hint) {
-        return new CommandFailure(ExitCode.USAGE, sentence, "", option, List.of(hint), false, null);
+        return new CommandFailure(exitCode, sentence, "", List.of(hints), false, null);
     }
 
     /** A refusal with the coordinator's message and code. The code may be empty. */
     public static CommandFailure refused(ExitCode exitCode, String sentence, String rotaCode, Throwable cause) {
-        return new CommandFailure(exitCode, sentence, rotaCode, "", List.of(), false, cause);
+        return new CommandFailure(exitCode, sentence, rotaCode, List.of(), false, cause);
     }
 
     /** A refusal that follows from the coordinator's answer. */
     public static CommandFailure refused(String rotaCode, String sentence) {
-        return new CommandFailure(ExitCode.REFUSED, sentence, rotaCode, "", List.of(), false, null);
+        return new CommandFailure(ExitCode.REFUSED, sentence, rotaCode, List.of(), false, null);
     }
 
     /** A transient connection failure. A retry, or another coordinator, may succeed. */
     public static CommandFailure passing(
             ExitCode exitCode, String sentence, String rotaCode, @Nullable Throwable cause) {
-        return new CommandFailure(exitCode, sentence, rotaCode, "", List.of(), true, cause);
+        return new CommandFailure(exitCode, sentence, rotaCode, List.of(), true, cause);
     }
 
     /** The same failure with one more hint. */
@@ -60,7 +52,7 @@ public final class CommandFailure extends RuntimeException {
         List<String> more = new ArrayList<>(hints);
         more.add(hint);
         return new CommandFailure(
-                exitCode, sentence(), rotaCode, option, more, passing, getCause() == null ? this : getCause());
+                exitCode, sentence(), rotaCode, more, passing, getCause() == null ? this : getCause());
     }
 
     public ExitCode exitCode() {
@@ -75,11 +67,6 @@ public final class CommandFailure extends RuntimeException {
     /** The coordinator's code, empty if there is none. */
     public String rotaCode() {
         return rotaCode;
-    }
-
-    /** The invalid option, empty if the failure is not about one. */
-    public String option() {
-        return option;
     }
 
     /** Suggested next steps, one line each. */

@@ -24,10 +24,10 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.SelfUpgradePlans;
+import dev.rota.coordinator.runtime.request.InheritedDefaults;
 import dev.rota.coordinator.runtime.review.ReviewPolicy;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
-import dev.rota.coordinator.service.request.InheritedDefaults;
 import dev.rota.coordinator.service.request.PlanRequests;
 import dev.rota.coordinator.service.view.ApprovalViews;
 import dev.rota.coordinator.service.view.DefaultsViews;
@@ -101,9 +101,9 @@ public final class PlanService {
                     if (!q.getOverrideNotes().isEmpty() && !q.getDryRun()) {
                         RequestGate.requireRole(caller, Role.ADMIN);
                     }
-                    PlanRequest given = PlanRequests.read(q);
+
                     PlanDefaults inherited = InheritedDefaults.of(q, config.defaults(q.getCluster()));
-                    PlanRequest request = given.with(inherited.applyTo(given.options()));
+                    PlanRequest request = PlanRequests.read(q, inherited);
                     gate.requireFeatureLevel(request.options());
                     DefaultsPlanner planner = new DefaultsPlanner(operations, inherited);
                     CompletableFuture<Plan> planned = q.getAfterAbort()

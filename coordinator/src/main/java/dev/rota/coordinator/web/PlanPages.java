@@ -9,11 +9,13 @@ import dev.rota.coordinator.web.view.Links;
 import dev.rota.coordinator.web.view.PlanActions;
 import dev.rota.coordinator.web.view.PlanDecision;
 import dev.rota.coordinator.web.view.RemedyActions;
+import dev.rota.option.InvalidOption;
+import dev.rota.option.PlanKind;
+import dev.rota.option.PlanOption;
 import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ApprovePlanRequest;
 import dev.rota.wire.operator.v1.Citation;
-import dev.rota.wire.operator.v1.ConfigurationChoice;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
@@ -23,12 +25,10 @@ import dev.rota.wire.operator.v1.ModuleChoice;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.RejectPlanRequest;
 import dev.rota.wire.operator.v1.StartRehearsalRequest;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.eclipse.jetty.http.HttpStatus;
 
 /** Creates, shows, approves, rejects, rehearses and applies plans. */
@@ -41,36 +41,28 @@ final class PlanPages {
         this.api = services.api();
     }
 
-    /** The fields are named like the options of {@code rota plan}. */
     Reply create(Visit visit) throws Refusal {
         return create(visit, CreatePlanRequest.newBuilder());
     }
 
     Reply createRestart(Visit visit) throws Refusal {
-        return create(visit, CreatePlanRequest.newBuilder().setRestart(true));
+        return create(visit, PlanKind.RESTART.request());
     }
 
     Reply createReconfiguration(Visit visit) throws Refusal {
-        return create(visit, CreatePlanRequest.newBuilder().setReconfigure(ConfigurationChoice.getDefaultInstance()));
+        return create(visit, PlanKind.RECONFIGURE.request());
     }
 
     Reply createBackup(Visit visit) throws Refusal {
-        return create(visit, CreatePlanRequest.newBuilder().setBackup(true));
+        return create(visit, PlanKind.BACKUP.request());
     }
 
-    /** The fields are named like the options of {@code rota reload}. */
     Reply createReload(Visit visit) throws Refusal {
-        List<String> names = Stream.of(visit.field("modules").split("[,\\s]+", -1))
-                .filter(name -> !name.isEmpty())
-                .toList();
         // The plan's page shows what would be loaded before anyone applies it.
         return create(
                 visit,
                 CreatePlanRequest.newBuilder()
-                        .setReload(ModuleChoice.newBuilder()
-                                .addAllNames(names)
-                                .setRelease(visit.field("from"))
-                                .setAttended(true)));
+                        .setReload(ModuleChoice.newBuilder().setAttended(true)));
     }
 
     /** Adds an available release to the catalogue, and plans the upgrade to it. */
@@ -83,28 +75,15 @@ final class PlanPages {
         return create(visit);
     }
 
+    /** The fields of the form are named like the options. */
     private Reply create(Visit visit, CreatePlanRequest.Builder q) throws Refusal {
-        q.setRequestId(Visit.requestId())
-                .setCluster(visit.segment(1))
-                .setTo(visit.field("to"))
-                .setMode(visit.field("mode"))
-                .setAllowDowngrade(visit.field("allow-downgrade").equals("on"))
-                .setRollbackOf(visit.field("rollback-of"))
-                .setAcceptLoss(visit.field("accept-loss").equals("on"))
-                .setCanaryCount(visit.number("canary"))
-                .setPauseAfterCanary(!visit.field("pause-after").isEmpty())
-                .setMaxUnavailable(visit.number("max-unavailable"))
-                .setInWindow(visit.field("in-window"))
-                .setAgain(visit.field("again"));
-        if (!visit.field("on-failure").isEmpty()) {
-            q.getFailureBuilder().setThen(visit.field("on-failure"));
-        }
-        String stable = visit.field("stable");
-        if (!stable.isEmpty()) {
-            Duration time = dev.rota.contract.yaml.Units.duration(stable)
-                    .orElseThrow(() ->
-                            Requests.usage("'Healthy for' must be a time such as 30s or 2m, found '" + stable + "'"));
-            q.setGateStableMs((int) Math.min(time.toMillis(), Integer.MAX_VALUE));
+        q.setRequestId(Visit.requestId()).setCluster(visit.segment(1));
+        try {
+            for (PlanOption option : PlanOption.values()) {
+                option.set(q, option.syntax().fromForm(visit.field(option.key())));
+            }
+        } catch (InvalidOption invalid) {
+            throw Requests.usage(invalid.inFile());
         }
         try {
             return Reply.redirect(Links.plan(

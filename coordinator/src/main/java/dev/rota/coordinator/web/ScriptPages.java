@@ -1,12 +1,12 @@
 package dev.rota.coordinator.web;
 
-import dev.rota.cli.command.script.ScriptFile;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.request.Requests;
 import dev.rota.coordinator.web.view.Links;
 import dev.rota.coordinator.web.view.LogTail;
+import dev.rota.script.ScriptFile;
 import dev.rota.wire.operator.v1.ControlRunRequest;
 import dev.rota.wire.operator.v1.ControlStandingScriptRequest;
 import dev.rota.wire.operator.v1.ExplainRequest;
@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpStatus;
 
-/** Checks and starts scripts, and follows and controls their runs. The command line's parser reads them, so that a file means the same in both. */
+/** Checks and starts scripts, and follows and controls their runs. */
 final class ScriptPages {
     private static final Map<String, RunControl> RUN_CONTROLS = Map.of(
             "confirm",

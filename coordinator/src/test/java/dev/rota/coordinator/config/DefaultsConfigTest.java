@@ -4,18 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.RolloutOptions.GateOverrides;
-import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
+import dev.rota.coordinator.runtime.request.RequestOptions;
+import dev.rota.option.PlanOption;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -50,8 +53,14 @@ final class DefaultsConfigTest {
     void theCommandsOfTurnsAreRead() throws IOException {
         assertThat(load("defaults: {before-turn: flush, while_stopped: compact, after-turn: warm}")
                         .defaults()
-                        .commands())
-                .isEqualTo(TurnCommands.named("flush", "compact", "warm"));
+                        .values())
+                .isEqualTo(Map.of(
+                        PlanOption.BEFORE_TURN,
+                        "flush",
+                        PlanOption.WHILE_STOPPED,
+                        "compact",
+                        PlanOption.AFTER_TURN,
+                        "warm"));
     }
 
     @Test
@@ -75,31 +84,27 @@ final class DefaultsConfigTest {
                 """);
 
         assertThat(read.quorum()).isTrue();
-        assertThat(read.defaults())
-                .isEqualTo(new PlanDefaults(
-                        Optional.of(Mode.SOFT),
-                        Optional.of(new CountOrPercent(30, true)),
-                        Optional.of(CountOrPercent.count(2)),
-                        Optional.of(new Canaries(1, List.of(), true)),
-                        new GateOverrides(seconds(1), seconds(120), seconds(180), seconds(4)),
-                        Optional.of(FailurePolicy.Then.ROLLBACK_NODE),
-                        Optional.of(2),
-                        seconds(5),
-                        true,
-                        false,
-                        TurnCommands.NONE));
+        assertThat(RequestOptions.read(CreatePlanRequest.getDefaultInstance(), read.defaults()))
+                .isEqualTo(RolloutOptions.DEFAULT
+                        .withMode(Optional.of(Mode.SOFT))
+                        .withBounds(new CountOrPercent(30, true), CountOrPercent.count(2))
+                        .withCanaries(new Canaries(1, List.of(), true))
+                        .withGate(new GateOverrides(seconds(1), seconds(120), seconds(180), seconds(4)))
+                        .with(new FailurePolicy(2, Duration.ofSeconds(5), FailurePolicy.Then.ROLLBACK_NODE))
+                        .withDeferFinalize(true));
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
             quorum: 2                                  | 8:13: expected majority, found '2'
-            defaults: {max-unavailable: 0}             | 8:33: expected 1 to 1000 nodes or 1% to 100%, found '0'
-            defaults: {max-unavailable: 101%}          | 8:33: expected 1 to 1000 nodes or 1% to 100%, found '101%'
+            defaults: {max-unavailable: 0}             | 8:33: max-unavailable must be at least 1
+            defaults: {max-unavailable: 101%}          | 8:33: max-unavailable: '101%' is not between 1% and 100%
             defaults: {min-serving: 70%}               | 8:29: min-serving must be less than the cluster's 3 nodes
-            defaults: {canary: n1}                     | 8:24: expected a whole number from 1 to 50
+            defaults: {canary: n1}                     | 8:24: a default for canary is a number of nodes
             defaults: {pause-after: canary}            | 8:29: pause-after needs the key canary
-            defaults: {retry-backoff: 0s}              | 8:31: expected a duration
-            defaults: {mode: fullstop}                 | 8:22: expected one of soft, full-stop
+            defaults: {retry-backoff: 0s}              | 8:31: retry-backoff must be from 1ms to 10m
+            defaults: {mode: fullstop}                 | 8:22: mode: 'fullstop' is not one of soft, full-stop
+            defaults: {after-turn: a/b}                | 8:28: 'a/b' is not a valid name
             defaults: {nodes: [n1]}                    | 8:16: unknown key 'nodes'
             defaults: {min-serving: 1, min_serving: 2} | 8:32: unknown key 'min_serving'
             defaults: [soft]                           | 8:15: expected keys and values

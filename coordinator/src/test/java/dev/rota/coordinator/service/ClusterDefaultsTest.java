@@ -5,19 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.coordinator.domain.TurnCommands;
-import dev.rota.coordinator.domain.plan.Canaries;
-import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
-import dev.rota.coordinator.domain.plan.RolloutOptions.GateOverrides;
 import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.grpc.operator.ShopCalls;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.runtime.Shop;
+import dev.rota.coordinator.runtime.request.InheritedDefaults;
+import dev.rota.coordinator.runtime.request.RequestOptions;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
-import dev.rota.coordinator.service.request.InheritedDefaults;
+import dev.rota.option.PlanOption;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.FailurePolicy;
 import dev.rota.wire.operator.v1.GetRunRequest;
@@ -28,8 +27,8 @@ import dev.rota.wire.operator.v1.Script;
 import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.ScriptStep;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -41,18 +40,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster's stored defaults in plans and scripts. */
 final class ClusterDefaultsTest {
     private static final Identity OPERATOR = new Identity.Operator("ada", Role.OPERATOR);
-    private static final PlanDefaults STORED = new PlanDefaults(
-            Optional.empty(),
-            Optional.of(CountOrPercent.count(2)),
-            Optional.empty(),
-            Optional.of(new Canaries(1, List.of(), true)),
-            new GateOverrides(Optional.empty(), Optional.empty(), Optional.of(Duration.ofMinutes(7)), Optional.empty()),
-            Optional.of(Then.ROLLBACK_NODE),
-            Optional.of(3),
-            Optional.empty(),
-            true,
-            false,
-            TurnCommands.NONE);
+    private static final PlanDefaults STORED = new PlanDefaults(Map.of(
+            PlanOption.MAX_UNAVAILABLE, "2",
+            PlanOption.CANARY, "1",
+            PlanOption.PAUSE_AFTER, "canary",
+            PlanOption.GATE_RETRY, "7m",
+            PlanOption.ON_FAILURE, "rollback-node",
+            PlanOption.RETRIES, "3",
+            PlanOption.DEFER_FINALIZE, "true"));
 
     private Shop shop;
     private OperatorApi api;
@@ -109,22 +104,13 @@ final class ClusterDefaultsTest {
 
     @Test
     void aCommandIsInheritedOnlyWhereItFits() {
-        PlanDefaults stored = new PlanDefaults(
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                GateOverrides.NONE,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                false,
-                false,
-                TurnCommands.named("flush", "compact", "warm"));
+        PlanDefaults stored = new PlanDefaults(Map.of(
+                PlanOption.BEFORE_TURN, "flush", PlanOption.WHILE_STOPPED, "compact", PlanOption.AFTER_TURN, "warm"));
         Function<CreatePlanRequest.Builder, TurnCommands> inherited =
-                request -> InheritedDefaults.of(request.build(), stored).commands();
+                request -> RequestOptions.read(request.build(), InheritedDefaults.of(request, stored))
+                        .commands();
 
-        assertThat(inherited.apply(chat().setRestart(true))).isEqualTo(stored.commands());
+        assertThat(inherited.apply(chat().setRestart(true))).isEqualTo(TurnCommands.named("flush", "compact", "warm"));
         assertThat(inherited.apply(chat().setRestart(true).setBeforeTurn("none")))
                 .isEqualTo(TurnCommands.named("", "compact", "warm"));
         assertThat(inherited.apply(chat().setRollbackOf("chat-1"))).isEqualTo(TurnCommands.named("flush", "", "warm"));
@@ -174,7 +160,7 @@ final class ClusterDefaultsTest {
 
     @Test
     void anImpossibleRollbackIsDroppedOnlyIfItIsTheDefault() {
-        RolloutOptions options = STORED.applyTo(RolloutOptions.DEFAULT);
+        RolloutOptions options = RequestOptions.read(chat().build(), STORED);
 
         assertThat(STORED.withoutInapplicable(options, "NO_WAY_BACK"))
                 .hasValueSatisfying(o -> assertThat(o.failure().then()).isEqualTo(Then.HOLD));
@@ -189,14 +175,12 @@ final class ClusterDefaultsTest {
         PlanDefaults reload = InheritedDefaults.of(
                 chat().setReload(ModuleChoice.getDefaultInstance()).build(), STORED);
 
-        assertThat(rollback.maxUnavailable()).isPresent();
-        assertThat(rollback.canaries()).isEmpty();
-        assertThat(rollback.onFailure()).isEmpty();
-        assertThat(rollback.deferFinalize()).isFalse();
-        assertThat(reload.canaries()).isPresent();
-        assertThat(reload.maxUnavailable()).isEmpty();
-        assertThat(InheritedDefaults.of(chat().setTo("2.0").build(), STORED).deferFinalize())
-                .isTrue();
+        assertThat(rollback.values())
+                .containsOnlyKeys(PlanOption.MAX_UNAVAILABLE, PlanOption.GATE_RETRY, PlanOption.RETRIES);
+        assertThat(reload.values())
+                .containsOnlyKeys(
+                        PlanOption.CANARY, PlanOption.PAUSE_AFTER, PlanOption.GATE_RETRY, PlanOption.ON_FAILURE);
+        assertThat(InheritedDefaults.of(chat().setTo("2.0"), STORED)).isEqualTo(STORED);
     }
 
     @Test

@@ -46,9 +46,12 @@ final class PlanServiceTest {
 
     @Test
     void turnsThatCannotBeAreRefusedWithWhatWasAsked() {
-        asked(Role.OPERATOR, PLAN.toBuilder().setMaxUnavailablePercent(101).build(), "1% to 100%, not 101%");
-        asked(Role.OPERATOR, PLAN.toBuilder().setMinServingPercent(-1).build(), "min-serving must be from 1% to 100%");
-        asked(Role.OPERATOR, PLAN.toBuilder().setCanaryCount(51).build(), "1 to 50 canaries, found 51");
+        asked(
+                Role.OPERATOR,
+                PLAN.toBuilder().setMaxUnavailablePercent(101).build(),
+                "'101%' is not between 1% and 100%");
+        asked(Role.OPERATOR, PLAN.toBuilder().setMinServingPercent(-1).build(), "'--min-serving': '4294967295%'");
+        asked(Role.OPERATOR, PLAN.toBuilder().setCanaryCount(51).build(), "--canary must be from 1 to 50, found 51");
         asked(
                 Role.OPERATOR,
                 PLAN.toBuilder().setCanaryCount(1).addCanaries("n1").build(),
@@ -56,8 +59,8 @@ final class PlanServiceTest {
         asked(
                 Role.OPERATOR,
                 PLAN.toBuilder().addCanaries("n1").addCanaries("n1").build(),
-                "named twice");
-        asked(Role.OPERATOR, PLAN.toBuilder().setPauseAfterCanary(true).build(), "requires canaries");
+                "--canary names n1 twice");
+        asked(Role.OPERATOR, PLAN.toBuilder().setPauseAfterCanary(true).build(), "needs --canary");
         asked(
                 Role.OPERATOR,
                 PLAN.toBuilder().setCanaryCount(1).setPauseAfterCanary(true).build(),
@@ -69,7 +72,7 @@ final class PlanServiceTest {
         CreatePlanRequest some = PLAN.toBuilder().addNodes("n1").build();
 
         asked(Role.OPERATOR, some.toBuilder().addNodes("n1").build(), "--nodes names n1 twice");
-        asked(Role.OPERATOR, PLAN.toBuilder().addExclude("").build(), "--exclude: '' is not a valid node name");
+        asked(Role.OPERATOR, PLAN.toBuilder().addExclude("-").build(), "--exclude: '-' is not a valid node name");
         asked(Role.OPERATOR, some.toBuilder().clearTo().setRollbackOf("r").build(), "cannot be used for a rollback");
         asked(
                 Role.OPERATOR,
@@ -104,7 +107,7 @@ final class PlanServiceTest {
                 Role.OPERATOR,
                 reload.setReload(ModuleChoice.newBuilder().addNames("a").addNames("a"))
                         .build(),
-                "without duplicates");
+                "--modules names a twice");
         asked(
                 Role.OPERATOR,
                 reload.setReload(ModuleChoice.newBuilder().addNames("a b")).build(),

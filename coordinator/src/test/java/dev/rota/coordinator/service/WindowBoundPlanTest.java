@@ -109,9 +109,9 @@ class WindowBoundPlanTest {
         assertThat(refusal(() -> plan(calls.upgrade("nigth"))))
                 .isEqualTo("NO_WINDOW: there is no window 'nigth'; known windows: night");
         assertThat(refusal(() -> plan(calls.upgrade("").setAtClose("hold"))))
-                .startsWith("USAGE: --at-close requires --in-window");
+                .startsWith("USAGE: --at-close needs --in-window");
         assertThat(refusal(() -> plan(calls.upgrade("night").setAtClose("stop"))))
-                .isEqualTo("USAGE: --at-close must be finish, rollback or hold, not 'stop'");
+                .isEqualTo("USAGE: Invalid value for option '--at-close': 'stop' is not one of finish, rollback, hold");
     }
 
     @Test

@@ -29,39 +29,6 @@ public final class Choices {
         FULL_STOP
     }
 
-    /** What happens when a step fails and no retry is left. */
-    public enum OnFailure {
-        HOLD,
-        ROLLBACK_NODE,
-        ROLLBACK_ALL
-    }
-
-    /** Where a rollout pauses automatically. */
-    public enum Pause {
-        CANARY
-    }
-
-    /** Whether a host is rebooted after its packages are installed. */
-    public enum Reboot {
-        WHEN_NEEDED,
-        ALWAYS,
-        NEVER
-    }
-
-    public static final class Reboots implements Iterable<String> {
-        @Override
-        public Iterator<String> iterator() {
-            return words(Reboot.values()).iterator();
-        }
-    }
-
-    /** What happens to a node whose turn is in progress when its window closes. */
-    public enum AtClose {
-        FINISH,
-        ROLLBACK,
-        HOLD
-    }
-
     /** The operations that a window or freeze can name. */
     static OperationKind[] schedulable() {
         return Arrays.stream(OperationKind.values())
@@ -73,27 +40,6 @@ public final class Choices {
         @Override
         public Iterator<String> iterator() {
             return words(schedulable()).iterator();
-        }
-    }
-
-    public static final class AtCloses implements Iterable<String> {
-        @Override
-        public Iterator<String> iterator() {
-            return words(AtClose.values()).iterator();
-        }
-    }
-
-    public static final class Pauses implements Iterable<String> {
-        @Override
-        public Iterator<String> iterator() {
-            return words(Pause.values()).iterator();
-        }
-    }
-
-    public static final class OnFailures implements Iterable<String> {
-        @Override
-        public Iterator<String> iterator() {
-            return words(OnFailure.values()).iterator();
         }
     }
 

@@ -3,7 +3,6 @@ package dev.rota.cli.command.option;
 import dev.rota.cli.client.Address;
 import dev.rota.cli.command.option.Choices.Color;
 import dev.rota.cli.command.option.Choices.Mode;
-import dev.rota.cli.command.option.Choices.OnFailure;
 import dev.rota.cli.command.option.Choices.Output;
 import dev.rota.contract.OperationKind;
 import java.time.Duration;
@@ -12,7 +11,7 @@ import java.time.ZoneId;
 import picocli.CommandLine;
 import picocli.CommandLine.TypeConversionException;
 
-/** Option converters shared by the command line and by scripts. */
+/** The option converters that all commands share. */
 public final class Converters {
     private Converters() {}
 
@@ -21,11 +20,7 @@ public final class Converters {
         return command.registerConverter(Output.class, Choices.converter(Output.values()))
                 .registerConverter(Color.class, Choices.converter(Color.values()))
                 .registerConverter(Mode.class, Choices.converter(Mode.values()))
-                .registerConverter(OnFailure.class, Choices.converter(OnFailure.values()))
-                .registerConverter(Choices.Pause.class, Choices.converter(Choices.Pause.values()))
                 .registerConverter(OperationKind.class, Choices.converter(Choices.schedulable()))
-                .registerConverter(Choices.Reboot.class, Choices.converter(Choices.Reboot.values()))
-                .registerConverter(Choices.AtClose.class, Choices.converter(Choices.AtClose.values()))
                 .registerConverter(ZoneId.class, ZoneParser::read)
                 .registerConverter(LocalDate.class, DateParser::day)
                 .registerConverter(Duration.class, new DurationConverter())

@@ -3,8 +3,8 @@ package dev.rota.cli.command.plan;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.ManualStepPrompt;
-import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.option.InvalidOption;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Rollout;
@@ -33,10 +33,10 @@ final class ApplyOptions {
     @Option(names = "--wait", hidden = true, description = "Implied by --apply.")
     boolean wait;
 
-    void validate(OptionValidator options) {
-        options.require(!(dryRun && apply), "dry-run", "use either --dry-run or --apply, not both");
-        options.require(!noWait || apply, "no-wait", "--no-wait needs --apply");
-        options.require(!wait || apply, "wait", "--wait needs --apply");
+    void validate() {
+        InvalidOption.require(!(dryRun && apply), "dry-run", "use either --dry-run or --apply, not both");
+        InvalidOption.require(!noWait || apply, "no-wait", "--no-wait needs --apply");
+        InvalidOption.require(!wait || apply, "wait", "--wait needs --apply");
     }
 
     /** Creates and shows the plan, and applies it if requested. */

@@ -1,16 +1,13 @@
 package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.contract.OperationKind;
 import dev.rota.contract.RefusalCode;
-import dev.rota.wire.operator.v1.CreatePlanRequest;
-import dev.rota.wire.operator.v1.PatchChoice;
+import dev.rota.option.PlanKind;
 import dev.rota.wire.operator.v1.Plan;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** {@code rota patch}: plans operating system package updates. */
 @Command(
@@ -28,28 +25,8 @@ import picocli.CommandLine.Option;
             "  rota patch wiki --mode full-stop --reboot never"
         })
 public final class PatchCommand extends SameVersionCommand {
-    @Option(
-            names = "--reboot",
-            paramLabel = "WHEN",
-            completionCandidates = Choices.Reboots.class,
-            description = "Whether to reboot a node after its update: when-needed (default), always or never. With"
-                    + " always, nodes without updates also take a turn.")
-    Choices.@Nullable Reboot reboot;
-
-    @Option(names = "--security-only", description = "Install only security updates.")
-    boolean securityOnly;
-
-    @Override
-    String verb() {
-        return "patch";
-    }
-
-    @Override
-    public CreatePlanRequest.Builder request() {
-        return super.request()
-                .setPatch(PatchChoice.newBuilder()
-                        .setReboot(reboot == null ? "" : Choices.word(reboot))
-                        .setSecurityOnly(securityOnly));
+    public PatchCommand() {
+        super(PlanKind.PATCH);
     }
 
     /** Succeeds if the cluster is up to date, so that a scheduled job with nothing to do raises no alert. */
@@ -61,8 +38,10 @@ public final class PatchCommand extends SameVersionCommand {
             if (!RefusalCode.UP_TO_DATE.matches(failure.rotaCode())) {
                 throw failure;
             }
-            Plan nothing =
-                    Plan.newBuilder().setCluster(cluster).setOperation(verb()).build();
+            Plan nothing = Plan.newBuilder()
+                    .setCluster(cluster)
+                    .setOperation(OperationKind.PATCH.label())
+                    .build();
             return context().show(nothing, (plan, page) -> failure.sentence() + "\n");
         }
     }

@@ -5,11 +5,13 @@ import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.RunningVersion;
 import dev.rota.cli.command.catalogue.SourceCommands;
-import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.command.rehearsal.RehearseOption;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.RefusalCode;
+import dev.rota.option.PlanFlags;
+import dev.rota.option.PlanKind;
+import dev.rota.option.PlanOption;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
@@ -51,29 +53,13 @@ import picocli.CommandLine.Parameters;
             "  rota plan chat --rollback-of chat-7 --dry-run",
             "  rota plan show 3f9a2c41d07e"
         })
-public final class PlanCommand extends RemoteCommand implements PlanRequestSource {
+public final class PlanCommand extends RemoteCommand {
     @Parameters(arity = "0..1", paramLabel = "CLUSTER", defaultValue = "", description = "The cluster to upgrade.")
     String cluster = "";
 
-    @Option(
-            names = "--to",
-            paramLabel = "VERSION",
-            defaultValue = "",
-            description = "The target version. Required unless --rollback-of is given.")
-    String to = "";
-
-    @Option(
-            names = "--image",
-            paramLabel = "NAME",
-            defaultValue = "",
-            description = "Allow releases from this image repository, although the service runs another.")
-    String image = "";
-
     @Mixin
-    RollbackOptions rollback = new RollbackOptions();
-
-    @Mixin
-    UpgradeOptions upgrade = new UpgradeOptions();
+    PlanFlags options = new PlanFlags(
+            PlanKind.UPGRADE, option -> option.appliesTo(PlanKind.UPGRADE) || option.appliesTo(PlanKind.ROLLBACK));
 
     @Mixin
     RehearseOption rehearse = new RehearseOption();
@@ -92,38 +78,24 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
 
     @Override
     public void validate() {
+        CreatePlanRequest.Builder request = request();
+        PlanKind kind = PlanKind.of(request);
+        boolean upgrade = kind == PlanKind.UPGRADE;
+        boolean hasTarget = PlanOption.TO.isGiven(request);
         require(!cluster.isEmpty(), "missing cluster: rota plan CLUSTER --to VERSION");
-        require(
-                !to.isEmpty() || !rollback.of.isEmpty(),
-                "missing target version: rota plan " + cluster + " --to VERSION");
-        require(to.isEmpty() || rollback.of.isEmpty(), "use either --to or --rollback-of, not both");
-        require(
-                !(rollback.loss.accept || rollback.loss.noBackup) || !rollback.of.isEmpty(),
-                (rollback.loss.accept ? "--accept-loss" : "--no-backup") + " needs --rollback-of");
-        require(!rollback.fromBackups || !rollback.of.isEmpty(), "--from-backups needs --rollback-of");
-        upgrade.validate(new OptionValidator("plan"));
-        require(
-                upgrade.turns.canaries.canary.isEmpty() || rollback.of.isEmpty(),
-                "--canary cannot be used with --rollback-of");
-        require(
-                !upgrade.selection.given() || rollback.of.isEmpty(),
-                "--nodes and --exclude cannot be used with --rollback-of: a rollback covers the nodes that the rollout changed");
-        require(
-                upgrade.deferFinalize == null || rollback.of.isEmpty(),
-                "--defer-finalize cannot be used with --rollback-of");
-        require(!rehearse.enabled() || rollback.of.isEmpty(), "only upgrades can be rehearsed, not --rollback-of");
+        require(hasTarget || !upgrade, "missing target version: rota plan " + cluster + " --to VERSION");
+        require(!hasTarget || upgrade, "use either --to or --rollback-of, not both");
+        for (PlanOption option : PlanOption.values()) {
+            require(
+                    option.appliesTo(kind) || !option.isGiven(request),
+                    "--" + option.key() + (upgrade ? " needs" : " cannot be used with") + " --rollback-of");
+        }
+        require(!rehearse.enabled() || upgrade, "only upgrades can be rehearsed, not --rollback-of");
         require(!rehearse.enabled() || !dryRun, "--rehearse needs a saved plan and runs on a node; omit --dry-run");
     }
 
-    @Override
-    public CreatePlanRequest.Builder request() {
-        return upgrade.request(cluster, to)
-                .setImage(image)
-                .setRollbackOf(rollback.of)
-                .setFromBackups(rollback.fromBackups)
-                .setAcceptLoss(rollback.loss.accept)
-                .setNoBackup(rollback.loss.noBackup)
-                .setDryRun(dryRun);
+    private CreatePlanRequest.Builder request() {
+        return options.request().setCluster(cluster).setDryRun(dryRun);
     }
 
     @Override
@@ -132,6 +104,7 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
         try {
             return plan(client);
         } catch (CommandFailure refusal) {
+            String to = request().getTo();
             boolean uncatalogued = ifNeeded.begin(context())
                     && RefusalCode.NO_RELEASE.matches(refusal.rotaCode())
                     && !to.isEmpty()
@@ -156,8 +129,8 @@ public final class PlanCommand extends RemoteCommand implements PlanRequestSourc
         return Optional.of(client.call(
                         OperatorGrpc.getGetRolloutMethod(),
                         GetRolloutRequest.newBuilder().setRollout(cluster).build()))
-                .filter(r ->
-                        r.getRollbackOf().equals(rollback.of) && r.getState().equals("succeeded"));
+                .filter(r -> r.getRollbackOf().equals(request().getRollbackOf())
+                        && r.getState().equals("succeeded"));
     }
 
     private ExitCode plan(OperatorClient client) {

@@ -6,11 +6,9 @@ import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.RefusalCode;
-import dev.rota.wire.operator.v1.ConfigurationChoice;
-import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.option.PlanKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code rota reconfigure}: plans the activation of edited configuration files. */
 @Command(
@@ -26,27 +24,11 @@ import picocli.CommandLine.Option;
             "  rota reconfigure chat --last-good --apply"
         })
 public final class ReconfigureCommand extends SameVersionCommand {
-    @Option(names = "--restart", description = "Restart the changed nodes even if a reload would be enough.")
-    boolean restart;
-
-    @Option(
-            names = "--last-good",
-            description = "Undo the pending edits instead. The edited files are kept beside the restored ones.")
-    boolean lastGood;
-
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
 
-    @Override
-    String verb() {
-        return "reconfigure";
-    }
-
-    @Override
-    public CreatePlanRequest.Builder request() {
-        return super.request()
-                .setReconfigure(
-                        ConfigurationChoice.newBuilder().setRestart(restart).setLastGood(lastGood));
+    public ReconfigureCommand() {
+        super(PlanKind.RECONFIGURE);
     }
 
     @Override

@@ -2,8 +2,9 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
-import dev.rota.cli.command.option.TurnCommandOptions;
 import dev.rota.cli.exit.ExitCode;
+import dev.rota.option.PlanFlags;
+import dev.rota.option.PlanKind;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -25,14 +26,8 @@ public final class RejoinCommand extends RemoteCommand {
     @Parameters(paramLabel = "NODE", arity = "1..*", description = "The nodes that join.")
     List<String> nodes = List.of();
 
-    @Option(names = "--accept-loss", description = "Accept that what only these nodes have is replaced.")
-    boolean acceptLoss;
-
     @Mixin
-    GateOptions gate = new GateOptions();
-
-    @Mixin
-    TurnCommandOptions.WithStop commands = new TurnCommandOptions.WithStop();
+    PlanFlags options = new PlanFlags(PlanKind.REJOIN);
 
     @Mixin
     ExplainOption explain = new ExplainOption();
@@ -41,14 +36,17 @@ public final class RejoinCommand extends RemoteCommand {
     boolean dryRun;
 
     @Override
+    public void validate() {
+        options.validate();
+    }
+
+    @Override
     protected ExitCode run(OperatorClient client) {
-        CreatePlanRequest.Builder request = CreatePlanRequest.newBuilder()
+        CreatePlanRequest.Builder request = options.request()
                 .setRequestId(context().requestId())
                 .addAllRejoin(nodes)
-                .setAcceptLoss(acceptLoss)
                 .setDryRun(dryRun);
-        gate.into(request);
-        commands.into(request);
+
         return context().show(client, client.createPlan(request.build()), explain::text);
     }
 }

@@ -1,6 +1,6 @@
 package dev.rota.cli.command.plan;
 
-import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.option.PlanKind;
 import picocli.CommandLine.Command;
 
 /** {@code rota restart}: plans a restart of a cluster's nodes. */
@@ -20,13 +20,7 @@ import picocli.CommandLine.Command;
             "  rota restart wiki --mode full-stop --dry-run"
         })
 public final class RestartCommand extends SameVersionCommand {
-    @Override
-    String verb() {
-        return "restart";
-    }
-
-    @Override
-    public CreatePlanRequest.Builder request() {
-        return super.request().setRestart(true);
+    public RestartCommand() {
+        super(PlanKind.RESTART);
     }
 }

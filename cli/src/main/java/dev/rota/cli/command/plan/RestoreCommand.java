@@ -2,13 +2,11 @@ package dev.rota.cli.command.plan;
 
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
-import dev.rota.cli.command.option.OptionValidator;
-import dev.rota.cli.command.option.TurnCommandOptions;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.option.PlanFlags;
+import dev.rota.option.PlanKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code rota restore}: plans the restore of a node's backup. */
@@ -30,48 +28,23 @@ public final class RestoreCommand extends RemoteCommand {
     @Parameters(paramLabel = "NODE", description = "The node to restore.")
     String node = "";
 
-    @Option(
-            names = "--backup",
-            paramLabel = "HOP",
-            defaultValue = "",
-            description =
-                    "The backup, identified by its hop, such as chat-7.1, or a copy by its snapshot. Default: the newest backup of the"
-                            + " installed release.")
-    String backup = "";
-
     @Mixin
-    DataLossOptions loss = new DataLossOptions();
-
-    @Mixin
-    GateOptions gate = new GateOptions();
-
-    @Mixin
-    TurnCommandOptions.WithStop commands = new TurnCommandOptions.WithStop();
-
-    @Mixin
-    WindowOptions binding = new WindowOptions();
+    PlanFlags options = new PlanFlags(PlanKind.RESTORE);
 
     @Mixin
     ApplyOptions applyOptions = new ApplyOptions();
 
     @Override
     public void validate() {
-        var options = new OptionValidator("nodes restore");
-        binding.validate(options);
-        applyOptions.validate(options);
+        options.validate();
+        applyOptions.validate();
     }
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        CreatePlanRequest.Builder request = CreatePlanRequest.newBuilder()
-                .setRequestId(context().requestId())
-                .setRestoreNode(node)
-                .setRestoreBackup(backup)
-                .setAcceptLoss(loss.accept)
-                .setNoBackup(loss.noBackup);
-        gate.into(request);
-        commands.into(request);
-        binding.into(request);
-        return applyOptions.run(context(), client, request);
+        return applyOptions.run(
+                context(),
+                client,
+                options.request().setRequestId(context().requestId()).setRestoreNode(node));
     }
 }

@@ -3,15 +3,17 @@ package dev.rota.cli.command.plan;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.catalogue.SelfUpgradePackages;
-import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.RefusalCode;
 import dev.rota.input.UserPaths;
+import dev.rota.option.InvalidOption;
+import dev.rota.option.PlanFlags;
+import dev.rota.option.PlanKind;
+import dev.rota.option.PlanOption;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
-import dev.rota.wire.operator.v1.SelfUpgradeChoice;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,18 +45,8 @@ public final class SelfUpgradeCommand extends RemoteCommand {
             description = "A .deb or .rpm file of Rota. Repeat it for other formats and architectures.")
     List<String> files = new ArrayList<>();
 
-    @Option(names = "--to", paramLabel = "VERSION", description = "A release of rota that is already in the catalogue.")
-    String to = "";
-
-    @Option(
-            names = "--parallel",
-            paramLabel = "N",
-            description = "How many agents to upgrade at once after the first; default: 10. Coordinators always go"
-                    + " one at a time.")
-    @Nullable Integer parallel;
-
     @Mixin
-    SelectionOptions selection = new SelectionOptions();
+    PlanFlags options = new PlanFlags(PlanKind.SELF_UPGRADE);
 
     @Mixin
     ApplyOptions applyOptions = new ApplyOptions();
@@ -63,11 +55,11 @@ public final class SelfUpgradeCommand extends RemoteCommand {
 
     @Override
     public void validate() throws IOException {
-        var options = new OptionValidator("self-upgrade");
-        options.require(files.isEmpty() != to.isBlank(), "package", "give either --package FILE or --to VERSION");
-        options.require(parallel == null || parallel >= 1, "parallel", "--parallel must be at least 1");
-        selection.validate(options);
-        applyOptions.validate(options);
+        InvalidOption.require(
+                files.isEmpty() == PlanOption.TO.isGiven(options.request()),
+                "package",
+                "give either --package FILE or --to VERSION");
+        applyOptions.validate();
         packages = files.isEmpty()
                 ? null
                 : SelfUpgradePackages.read(files.stream().map(UserPaths::of).toList());
@@ -104,13 +96,11 @@ public final class SelfUpgradeCommand extends RemoteCommand {
     }
 
     private CreatePlanRequest.Builder request() {
-        CreatePlanRequest.Builder request = CreatePlanRequest.newBuilder()
-                .setRequestId(context().requestId())
-                .setTo(packages == null ? to : packages.version())
-                .setSelfUpgrade(SelfUpgradeChoice.newBuilder()
-                        .addAllPlatforms(packages == null ? List.of() : packages.platforms())
-                        .setParallel(parallel == null ? 0 : parallel));
-        selection.into(request);
+        CreatePlanRequest.Builder request =
+                options.request().setRequestId(context().requestId());
+        if (packages != null) {
+            request.setTo(packages.version()).getSelfUpgradeBuilder().addAllPlatforms(packages.platforms());
+        }
         return request;
     }
 }

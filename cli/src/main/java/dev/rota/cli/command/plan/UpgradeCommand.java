@@ -12,12 +12,14 @@ import dev.rota.cli.command.catalogue.SourceCommands;
 import dev.rota.cli.command.catalogue.UpgradeSeries;
 import dev.rota.cli.command.catalogue.UploadOptions;
 import dev.rota.cli.command.console.Console;
-import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.command.rehearsal.RehearseOption;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.IdFormat;
 import dev.rota.contract.RefusalCode;
+import dev.rota.option.PlanFlags;
+import dev.rota.option.PlanKind;
+import dev.rota.option.PlanOption;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Hop;
@@ -31,6 +33,7 @@ import dev.rota.wire.operator.v1.Status;
 import dev.rota.wire.operator.v1.UpgradeResult;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -86,13 +89,17 @@ public final class UpgradeCommand extends RemoteCommand {
     boolean yes;
 
     @ArgGroup
-    @Nullable ArtifactOptions source;
+    @Nullable
+    ArtifactOptions source;
 
     @Mixin
     UploadOptions upload = new UploadOptions();
 
+    /** This command has its own {@code --to} and {@code --image}, which also add a release. */
     @Mixin
-    UpgradeOptions upgrade = new UpgradeOptions();
+    PlanFlags options = new PlanFlags(
+            PlanKind.UPGRADE,
+            option -> option.appliesTo(PlanKind.UPGRADE) && option != PlanOption.TO && option != PlanOption.IMAGE);
 
     @Mixin
     RehearseOption rehearse = new RehearseOption();
@@ -133,20 +140,21 @@ public final class UpgradeCommand extends RemoteCommand {
         if (all != cluster.isEmpty()) {
             throw CommandFailure.of(ExitCode.USAGE, "name one cluster, or give --all");
         }
-        if (all
-                && (!to.equals(SourceCommands.LATEST)
-                        || source != null
-                        || upload.hasNotes()
-                        || upgrade.selection.given()
-                        || upgrade.again != null
-                        || upgrade.overrideNotes != null
-                        || upgrade.allowDowngrade)) {
+        CreatePlanRequest.Builder given = options.request();
+        boolean aboutOneRelease = Stream.of(
+                        PlanOption.NODES,
+                        PlanOption.EXCLUDE,
+                        PlanOption.AGAIN,
+                        PlanOption.OVERRIDE_NOTES,
+                        PlanOption.ALLOW_DOWNGRADE)
+                .anyMatch(option -> option.isGiven(given));
+        if (all && (aboutOneRelease || !to.equals(SourceCommands.LATEST) || source != null || upload.hasNotes())) {
             throw CommandFailure.of(
                     ExitCode.USAGE,
                     "--all cannot be combined with an option about one release or its nodes",
                     "upgrade that cluster by its name");
         }
-        upgrade.validate(new OptionValidator("upgrade"));
+
         if (!yes && context().json()) {
             throw CommandFailure.of(ExitCode.USAGE, "--output json needs --yes");
         }
@@ -180,7 +188,7 @@ public final class UpgradeCommand extends RemoteCommand {
     }
 
     private CreatePlanRequest.Builder request() {
-        return upgrade.request(cluster, to).setImage(source == null ? "" : source.image());
+        return options.request().setCluster(cluster).setTo(to).setImage(source == null ? "" : source.image());
     }
 
     private ExitCode nothingToDo(OperatorClient client, String why) {

@@ -4,15 +4,12 @@ import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Choices.Mode;
-import dev.rota.cli.command.option.OptionValidator;
 import dev.rota.cli.command.plan.ApplyCommand;
 import dev.rota.cli.command.plan.ExplainOption;
-import dev.rota.cli.command.plan.GateOptions;
-import dev.rota.cli.command.plan.PlanRequestSource;
-import dev.rota.cli.command.plan.WindowOptions;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.option.PlanFlags;
+import dev.rota.option.PlanKind;
 import dev.rota.wire.operator.v1.Plan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +23,7 @@ import picocli.CommandLine.Parameters;
         description = "Take the recipe's backup on every node, and copy it to the cluster's repository if it has one."
                 + " If the backup needs a stop, the plan says so, and you are asked first.",
         footer = {"  rota backup chat", "  rota backup wiki --yes"})
-public final class BackupCommand extends RemoteCommand implements PlanRequestSource {
+public final class BackupCommand extends RemoteCommand {
     @Parameters(paramLabel = "CLUSTER", description = "The cluster.")
     String cluster = "";
 
@@ -39,32 +36,23 @@ public final class BackupCommand extends RemoteCommand implements PlanRequestSou
     boolean dryRun;
 
     @Mixin
-    GateOptions gate = new GateOptions();
-
-    @Mixin
-    WindowOptions binding = new WindowOptions();
+    PlanFlags options = new PlanFlags(PlanKind.BACKUP);
 
     @Mixin
     ExplainOption explain = new ExplainOption();
 
     @Override
     public void validate() {
-        binding.validate(new OptionValidator("backup"));
-    }
-
-    @Override
-    public CreatePlanRequest.Builder request() {
-        CreatePlanRequest.Builder request =
-                CreatePlanRequest.newBuilder().setCluster(cluster).setBackup(true);
-        gate.into(request);
-        binding.into(request);
-        return request;
+        options.validate();
     }
 
     @Override
     protected ExitCode run(OperatorClient client) {
-        Plan plan = client.createPlan(
-                request().setRequestId(context().requestId()).setDryRun(dryRun).build());
+        Plan plan = client.createPlan(options.request()
+                .setCluster(cluster)
+                .setRequestId(context().requestId())
+                .setDryRun(dryRun)
+                .build());
         if (dryRun) {
             return context().show(client, plan, explain::text);
         }

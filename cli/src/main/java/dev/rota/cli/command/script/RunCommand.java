@@ -8,6 +8,9 @@ import dev.rota.cli.view.script.RunView;
 import dev.rota.cli.view.script.ScriptView;
 import dev.rota.cli.view.script.StandingScriptView;
 import dev.rota.contract.RefusalCode;
+import dev.rota.contract.yaml.ConfigException;
+import dev.rota.input.YamlFiles;
+import dev.rota.script.ScriptFile;
 import dev.rota.wire.operator.v1.ControlRunRequest;
 import dev.rota.wire.operator.v1.GetRunRequest;
 import dev.rota.wire.operator.v1.ListRunsRequest;
@@ -18,6 +21,7 @@ import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.ScriptProblem;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +55,8 @@ import picocli.CommandLine.Parameters;
         })
 public final class RunCommand extends RemoteCommand {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "The script. If omitted, list the runs.")
-    @Nullable Path file;
+    @Nullable
+    Path file;
 
     @Option(
             names = "--check",
@@ -88,7 +93,7 @@ public final class RunCommand extends RemoteCommand {
         if (check && wait) {
             throw CommandFailure.of(ExitCode.USAGE, "--check and --wait cannot be combined: --check starts nothing");
         }
-        script = file == null ? null : ScriptFile.read(file);
+        script = file == null ? null : read(file);
         if (wait && script != null && script.script().getRepeat()) {
             throw CommandFailure.of(
                     ExitCode.USAGE,
@@ -121,6 +126,20 @@ public final class RunCommand extends RemoteCommand {
         return wait
                 ? context().follow(client, answer.getRun())
                 : context().show(client, answer.getRun(), RunView::acknowledged);
+    }
+
+    private static ScriptFile read(Path path) {
+        if (!Files.exists(path) || Files.isDirectory(path)) {
+            throw CommandFailure.of(
+                    ExitCode.USAGE,
+                    Files.isDirectory(path) ? path + " is a directory" : path + " does not exist",
+                    "a script is a YAML file; see: rota help run");
+        }
+        try {
+            return ScriptFile.read(YamlFiles.read(path));
+        } catch (ConfigException e) {
+            throw CommandFailure.of(ExitCode.USAGE, String.valueOf(e.getMessage()));
+        }
     }
 
     /** Submits the script. A file with errors is only checked, so that the coordinator still reports its other problems. */

@@ -77,7 +77,7 @@ class SelfUpgradeCommandTest {
                 "--package " + good + " --to 1.0.1",
                 "give either --package FILE or --to VERSION",
                 "--to 1.0.1 --parallel 0",
-                "--parallel must be at least 1");
+                "--parallel must be from 1 to 1000, found 0");
 
         errors.forEach((options, error) -> {
             Result result = rota.line("self-upgrade " + options);

@@ -8,7 +8,6 @@ import dev.rota.cli.Samples;
 import dev.rota.cli.command.Harness;
 import dev.rota.cli.command.Harness.Result;
 import dev.rota.cli.command.console.Terminal;
-import dev.rota.contract.OperationKind;
 import dev.rota.wire.operator.v1.ControlRunRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.FailurePolicy;
@@ -369,20 +368,5 @@ class RunTest {
         assertThat(rota.line("run --wait").exitCode()).isEqualTo(2);
         assertThat(run(SUNDAY, "--check", "--wait").exitCode()).isEqualTo(2);
         assertThat(rota.operator.requests()).isEmpty();
-    }
-
-    @Test
-    void theKeysOfOperationsAreOptionsThatMakeSenseInScripts() {
-        OperationReader operations = new OperationReader();
-
-        StringBuilder keys = new StringBuilder();
-        for (String operation : OperationReader.OPERATIONS) {
-            keys.append(operation)
-                    .append(": ")
-                    .append(String.join(
-                            ", ", operations.keys(OperationKind.of(operation).orElseThrow())))
-                    .append('\n');
-        }
-        Golden.check("run-keys", keys.toString());
     }
 }

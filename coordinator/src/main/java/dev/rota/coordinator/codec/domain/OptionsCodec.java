@@ -83,24 +83,19 @@ final class OptionsCodec {
 
     private static PolicyRecord.Builder policy(RolloutOptions p) {
         PolicyRecord.Builder b = PolicyRecord.newBuilder();
+        PlainOptions.writeChanged(p, b);
         if (!p.failure().equals(FailurePolicy.DEFAULT)) {
             b.setFailure(FailurePolicyRecord.newBuilder()
                     .setRetries(p.failure().retries())
                     .setBackoffMs(p.failure().backoff().toMillis())
                     .setThen(p.failure().then().label()));
         }
-        if (!p.mixedLimit().equals(RolloutOptions.DEFAULT_MIXED_LIMIT)) {
-            b.setMixedLimitMs(p.mixedLimit().toMillis());
-        }
         if (!p.monitoring().equals(MonitoringPolicy.none())) {
             b.setOversight(MonitoringPolicyCodec.encode(p.monitoring()));
         }
         p.binding().ifPresent(w -> b.setBinding(CalendarCodec.encode(w)));
         return b.addAllOnlyNodes(p.selection().only())
-                .setImage(p.image())
                 .addAllExcludedNodes(p.selection().excluded())
-                .setDeferFinalize(p.deferFinalize())
-                .setWatchDrained(p.watchDrained())
                 .setBeforeTurn(p.commands().name(Phase.BEFORE_TURN))
                 .setWhileStopped(p.commands().name(Phase.WHILE_STOPPED))
                 .setAfterTurn(p.commands().name(Phase.AFTER_TURN))
@@ -120,26 +115,26 @@ final class OptionsCodec {
 
     static RolloutOptions decode(PlanRequestRecord r) {
         PolicyRecord p = r.getPolicy();
-        return new RolloutOptions(
-                r.getMode().isEmpty() ? Optional.empty() : Optional.of(HopCodec.mode(r.getMode())),
-                new RolloutOptions.GateOverrides(
+        return PlainOptions.read(p)
+                .withMode(r.getMode().isEmpty() ? Optional.empty() : Optional.of(HopCodec.mode(r.getMode())))
+                .withGate(new RolloutOptions.GateOverrides(
                         gate(r.hasGateWaitMs(), r.getGateWaitMs()),
                         gate(r.hasGateStableMs(), r.getGateStableMs()),
                         gate(r.hasGateRetryMs(), r.getGateRetryMs()),
-                        gate(r.hasGateEveryMs(), r.getGateEveryMs())),
-                CountOrPercent.of(r.getMaxUnavailable(), r.getMaxUnavailablePercent()),
-                CountOrPercent.of(r.getMinServing(), r.getMinServingPercent()),
-                new Canaries(r.getCanaryCount(), r.getCanariesList(), r.getPauseAfterCanary()),
-                p.hasFailure() ? decode(p.getFailure()) : FailurePolicy.DEFAULT,
-                p.getMixedLimitMs() == 0 ? RolloutOptions.DEFAULT_MIXED_LIMIT : Duration.ofMillis(p.getMixedLimitMs()),
-                p.hasOversight() ? MonitoringPolicyCodec.decode(p.getOversight()) : MonitoringPolicy.none(),
-                p.hasBinding() ? Optional.of(CalendarCodec.decode(p.getBinding())) : Optional.empty(),
-                p.getImage(),
-                new NodeSelection(p.getOnlyNodesList(), p.getExcludedNodesList()),
-                p.getDeferFinalize(),
-                p.getWatchDrained(),
-                p.getRestorePolicy().isEmpty() ? RestorePolicy.UNGUARDED : RestorePolicy.valueOf(p.getRestorePolicy()),
-                TurnCommands.named(p.getBeforeTurn(), p.getWhileStopped(), p.getAfterTurn()));
+                        gate(r.hasGateEveryMs(), r.getGateEveryMs())))
+                .withMaxUnavailable(CountOrPercent.of(r.getMaxUnavailable(), r.getMaxUnavailablePercent()))
+                .withMinServing(CountOrPercent.of(r.getMinServing(), r.getMinServingPercent()))
+                .withCanaries(new Canaries(r.getCanaryCount(), r.getCanariesList(), r.getPauseAfterCanary()))
+                .withFailure(p.hasFailure() ? decode(p.getFailure()) : FailurePolicy.DEFAULT)
+                .withMonitoring(
+                        p.hasOversight() ? MonitoringPolicyCodec.decode(p.getOversight()) : MonitoringPolicy.none())
+                .withBinding(p.hasBinding() ? Optional.of(CalendarCodec.decode(p.getBinding())) : Optional.empty())
+                .withSelection(new NodeSelection(p.getOnlyNodesList(), p.getExcludedNodesList()))
+                .withRestores(
+                        p.getRestorePolicy().isEmpty()
+                                ? RestorePolicy.UNGUARDED
+                                : RestorePolicy.valueOf(p.getRestorePolicy()))
+                .withCommands(TurnCommands.named(p.getBeforeTurn(), p.getWhileStopped(), p.getAfterTurn()));
     }
 
     static Turns decode(TurnsRecord r) {

@@ -5,7 +5,10 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.immutables.value.Value;
 
 /**
@@ -49,9 +52,6 @@ public record RolloutOptions(
     /** The default, and longest, mixed-version limit. */
     public static final Duration DEFAULT_MIXED_LIMIT = Duration.ofHours(24);
 
-    /** The shortest mixed-version limit. */
-    public static final Duration MIN_MIXED_LIMIT = Duration.ofMinutes(1);
-
     /** Every option at its default. */
     public static final RolloutOptions DEFAULT = new RolloutOptions(
             Optional.empty(),
@@ -69,6 +69,30 @@ public record RolloutOptions(
             false,
             RestorePolicy.UNGUARDED,
             TurnCommands.NONE);
+
+    /** The options that are stored just as they are requested. They need no code in a codec. */
+    public static final List<Plain<?>> PLAIN = List.of(
+            new Plain<>("mixed_limit_ms", Duration.class, RolloutOptions::mixedLimit, RolloutOptions::withMixedLimit),
+            new Plain<>("image", String.class, RolloutOptions::image, RolloutOptions::withImage),
+            new Plain<>(
+                    "defer_finalize", Boolean.class, RolloutOptions::deferFinalize, RolloutOptions::withDeferFinalize),
+            new Plain<>(
+                    "watch_drained", Boolean.class, RolloutOptions::watchDrained, RolloutOptions::withWatchDrained));
+
+    /** A boolean, integer, text or duration, with the name of its field in both the request and the journal. */
+    public record Plain<T>(
+            String field,
+            Class<T> type,
+            Function<RolloutOptions, T> getter,
+            BiFunction<RolloutOptions, T, RolloutOptions> setter) {
+        public T get(RolloutOptions options) {
+            return getter.apply(options);
+        }
+
+        public RolloutOptions set(RolloutOptions options, Object value) {
+            return setter.apply(options, type.cast(value));
+        }
+    }
 
     /** Health gate settings that replace the recipe's where present. */
     public record GateOverrides(

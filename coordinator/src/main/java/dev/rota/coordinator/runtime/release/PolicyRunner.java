@@ -9,7 +9,6 @@ import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
@@ -30,7 +29,9 @@ import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.PlanRequirement;
 import dev.rota.coordinator.runtime.planning.PolicyConditions;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
+import dev.rota.coordinator.runtime.request.RequestOptions;
 import dev.rota.coordinator.script.RunStatus;
+import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -307,7 +308,7 @@ public final class PolicyRunner {
         PlanRequest request = new PlanRequest(
                 cluster.name(),
                 new OperationRequest.Upgrade(to, false, new TreeMap<>(), "", ""),
-                defaults.applyTo(RolloutOptions.DEFAULT)
+                RequestOptions.read(CreatePlanRequest.getDefaultInstance(), defaults)
                         .with(new WindowBinding(policy.window(), WindowBinding.AtClose.FINISH, new TreeMap<>())),
                 false);
         return fetch(cluster, to)

@@ -1,7 +1,6 @@
 package dev.rota.coordinator.service.recovery;
 
 import dev.rota.coordinator.domain.plan.Plan;
-import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.runtime.advice.check.RequestPlanner;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
@@ -10,7 +9,7 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
-import dev.rota.coordinator.service.request.InheritedDefaults;
+import dev.rota.coordinator.runtime.request.InheritedDefaults;
 import dev.rota.coordinator.service.request.PlanRequests;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.util.concurrent.CompletableFuture;
@@ -19,9 +18,9 @@ import java.util.concurrent.CompletableFuture;
 public record PlanPreviews(ClusterConfig config, PlanCreation plans) implements RequestPlanner {
     @Override
     public Plan preview(CreatePlanRequest request, ClusterObserver.Report survey) throws Refusal {
-        PlanRequest given = PlanRequests.read(request);
+
         PlanDefaults inherited = InheritedDefaults.of(request, defaults(request.getCluster()));
-        return new DefaultsPlanner(plans, inherited).preview(given.with(inherited.applyTo(given.options())), survey);
+        return new DefaultsPlanner(plans, inherited).preview(PlanRequests.read(request, inherited), survey);
     }
 
     @Override

@@ -9,13 +9,13 @@ import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.plan.self.SelfUpgradeRequest;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.request.RequestOptions;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.ModuleChoice;
-import dev.rota.wire.operator.v1.PatchChoice;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,15 +28,19 @@ import java.util.stream.Stream;
 public final class PlanRequests {
     private static final int MAX_ASSUMPTIONS = 50;
     private static final int MAX_REASON = 500;
-    private static final int MAX_NAMES = 200;
     private static final int MAX_NAME = 255;
     private static final int DEFAULT_PARALLEL = 10;
-    private static final int MAX_PARALLEL = 1000;
 
     private PlanRequests() {}
 
     public static PlanRequest read(CreatePlanRequest q) throws Refusal {
-        return new PlanRequest(q.getCluster(), operation(q), OptionRequests.of(q), q.getDryRun());
+        return read(q, PlanDefaults.NONE);
+    }
+
+    public static PlanRequest read(CreatePlanRequest q, PlanDefaults inherited) throws Refusal {
+        OperationRequest operation = operation(q);
+        OptionRequests.validate(q);
+        return new PlanRequest(q.getCluster(), operation, RequestOptions.read(q, inherited), q.getDryRun());
     }
 
     /** The request of a self-upgrade, which takes none of the options of a product's rollout. */
@@ -52,13 +56,11 @@ public final class PlanRequests {
         if (!others.equals(CreatePlanRequest.getDefaultInstance())) {
             throw usage("a self-upgrade takes only a version and a selection of nodes");
         }
+        OptionRequests.validate(q);
         int parallel = q.getSelfUpgrade().getParallel();
-        if (parallel < 0 || parallel > MAX_PARALLEL) {
-            throw usage("--parallel must be from 1 to " + MAX_PARALLEL);
-        }
         return new SelfUpgradeRequest(
                 version(q.getTo()),
-                OptionRequests.of(q).selection(),
+                RequestOptions.read(q, PlanDefaults.NONE).selection(),
                 q.getSelfUpgrade().getPlatformsList(),
                 parallel == 0 ? DEFAULT_PARALLEL : parallel,
                 q.getDryRun());
@@ -127,7 +129,10 @@ public final class PlanRequests {
                 new OperationRequest.Reconfigure(
                         q.getReconfigure().getRestart(), q.getReconfigure().getLastGood());
             case RELOAD -> reload(q.getReload());
-            case PATCH -> patch(q.getPatch());
+            case PATCH ->
+                new OperationRequest.Patch(
+                        Patch.Reboot.of(q.getPatch().getReboot()).orElse(Patch.Reboot.WHEN_NEEDED),
+                        q.getPatch().getSecurityOnly());
             case SELF_UPGRADE -> throw usage("a self-upgrade cannot be a step of a script");
             case REPAIR, FINALIZE -> throw new IllegalStateException("no field requests a repair or a finalization");
         };
@@ -161,19 +166,7 @@ public final class PlanRequests {
         return why.strip();
     }
 
-    private static OperationRequest.Patch patch(PatchChoice c) throws Refusal {
-        if (c.getReboot().isEmpty()) {
-            return new OperationRequest.Patch(Patch.Reboot.WHEN_NEEDED, c.getSecurityOnly());
-        }
-        Patch.Reboot reboot = Patch.Reboot.of(c.getReboot())
-                .orElseThrow(() -> usage("reboot must be when-needed, always or never, not '" + c.getReboot() + "'"));
-        return new OperationRequest.Patch(reboot, c.getSecurityOnly());
-    }
-
     private static OperationRequest.Reload reload(ModuleChoice c) throws Refusal {
-        if (c.getNamesCount() > MAX_NAMES || new HashSet<>(c.getNamesList()).size() < c.getNamesCount()) {
-            throw usage("expected at most " + MAX_NAMES + " module names, without duplicates");
-        }
         for (String name : c.getNamesList()) {
             if (name.isBlank() || name.length() > MAX_NAME || name.chars().anyMatch(Character::isWhitespace)) {
                 throw usage("'" + name + "' is not a valid module name: expected 1 to " + MAX_NAME

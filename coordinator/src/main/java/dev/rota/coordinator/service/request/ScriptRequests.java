@@ -5,10 +5,13 @@ import static dev.rota.coordinator.service.request.Requests.usage;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.domain.plan.NodeSelection;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.request.InheritedDefaults;
+import dev.rota.coordinator.runtime.request.RequestOptions;
 import dev.rota.coordinator.runtime.script.ScriptControl.Problem;
 import dev.rota.coordinator.script.CheckTarget;
 import dev.rota.coordinator.script.Script;
@@ -82,8 +85,8 @@ public record ScriptRequests(
                 CreatePlanRequest.newBuilder().setInWindow(sent.getInWindow()).build();
         CreatePlanRequest binding =
                 window.toBuilder().setAtClose(sent.getAtClose()).build();
-        boolean bound = read.part(0, "in-window", () -> OptionRequests.of(window))
-                && read.part(0, "at-close", () -> OptionRequests.of(binding));
+        boolean bound = read.part(0, "in-window", () -> OptionRequests.validate(window))
+                && read.part(0, "at-close", () -> OptionRequests.validate(binding));
         for (int i = 0; i < Math.min(all.size(), Script.MAX_STEPS); i++) {
             read.step(i + 1, bound ? binding : CreatePlanRequest.getDefaultInstance(), all.get(i));
         }
@@ -107,10 +110,10 @@ public record ScriptRequests(
     public ScriptRequests withDefaults(Function<String, PlanDefaults> byCluster) {
         SortedMap<Integer, Script.Step> filled = new TreeMap<>(steps);
         steps.forEach((number, step) -> step.operation().ifPresent(o -> {
-            PlanDefaults inherited =
-                    InheritedDefaults.of(sent.getSteps(number - 1).getOperation(), byCluster.apply(o.cluster()));
-            Task task = new Task.Operation(
-                    o.request().with(inherited.applyTo(o.request().options())), o.toLatest());
+            CreatePlanRequest q = sent.getSteps(number - 1).getOperation();
+            RolloutOptions options = RequestOptions.read(q, InheritedDefaults.of(q, byCluster.apply(o.cluster())))
+                    .withBinding(o.request().options().binding());
+            Task task = new Task.Operation(o.request().with(options), o.toLatest());
             filled.put(number, new Script.Step(step.title(), task, step.continues(), step.onlyIf()));
         }));
         return new ScriptRequests(sent, filled, problems);

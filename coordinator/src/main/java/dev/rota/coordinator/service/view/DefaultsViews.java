@@ -1,15 +1,17 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
-import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.domain.Mode;
-import dev.rota.coordinator.domain.plan.CountOrPercent;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
-import java.util.ArrayList;
+import dev.rota.option.PlanOption;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /** Lists the cluster defaults that a plan uses, as the configuration spells them. */
 public final class DefaultsViews {
@@ -20,45 +22,30 @@ public final class DefaultsViews {
             RefusalCode.QUORUM,
             RefusalCode.MIN_SERVING);
 
+    private static final Set<PlanOption> MODE_AND_BOUNDS =
+            Set.of(PlanOption.MODE, PlanOption.MAX_UNAVAILABLE, PlanOption.MIN_SERVING);
+
     private DefaultsViews() {}
 
     /** Omits the inherited defaults that did not apply to the plan. */
     public static List<String> used(PlanDefaults inherited, Plan plan) {
-        List<String> used = modeAndBounds(inherited);
-        inherited.canaries().filter(plan.options().canaries()::equals).ifPresent(canaries -> {
-            used.add("canary: " + canaries.count());
-            if (canaries.pauseAfter()) {
-                used.add("pause-after: canary");
-            }
-        });
-        inherited.gate().initial().ifPresent(time -> used.add("gate-wait: " + Units.format(time)));
-        inherited.gate().stable().ifPresent(time -> used.add("stable: " + Units.format(time)));
-        inherited.gate().retry().ifPresent(time -> used.add("gate-retry: " + Units.format(time)));
-        inherited.gate().every().ifPresent(time -> used.add("gate-every: " + Units.format(time)));
-        inherited
-                .onFailure()
-                .filter(then ->
-                        then.isOption() && then == plan.options().failure().then())
-                .ifPresent(then -> used.add("on-failure: " + then.label()));
-        inherited.retries().ifPresent(retries -> used.add("retries: " + retries));
-        inherited.retryBackoff().ifPresent(time -> used.add("retry-backoff: " + Units.format(time)));
-        if (inherited.deferFinalize() && plan.safeguards().finalizes()) {
-            used.add("defer-finalize: true");
-        }
-        if (inherited.watchDrained() && plan.mode() == Mode.FULL_STOP) {
-            used.add("watch-drained: true");
-        }
-        inherited
-                .commands()
-                .only(plan.options().commands().names()::containsKey)
-                .names()
-                .forEach((phase, name) -> used.add(phase.label() + ": " + name));
-        return used;
+        RolloutOptions o = plan.options();
+        return spelled(inherited.only(option -> switch (option) {
+            case CANARY, PAUSE_AFTER -> inherited.canaries().equals(Optional.of(o.canaries()));
+            case ON_FAILURE ->
+                o.failure().then().isOption()
+                        && inherited.onFailure().equals(Optional.of(o.failure().then()));
+            case DEFER_FINALIZE -> o.deferFinalize() && plan.safeguards().finalizes();
+            case WATCH_DRAINED -> o.watchDrained() && plan.mode() == Mode.FULL_STOP;
+            case BEFORE_TURN, WHILE_STOPPED, AFTER_TURN ->
+                o.commands().names().containsKey(Phase.valueOf(option.name()));
+            default -> true;
+        }));
     }
 
     /** Adds the inherited defaults to a refusal that they may have caused, since the operator did not type them. */
     public static Throwable named(Throwable failure, PlanDefaults inherited) {
-        List<String> options = modeAndBounds(inherited);
+        List<String> options = spelled(inherited.only(MODE_AND_BOUNDS::contains));
         if (options.isEmpty() || !(Futures.cause(failure) instanceof Refusal refusal)) {
             return failure;
         }
@@ -72,15 +59,9 @@ public final class DefaultsViews {
                 .orElse(failure);
     }
 
-    private static List<String> modeAndBounds(PlanDefaults inherited) {
-        List<String> options = new ArrayList<>();
-        inherited.mode().ifPresent(mode -> options.add("mode: " + mode.label()));
-        inherited.maxUnavailable().ifPresent(bound -> options.add("max-unavailable: " + text(bound)));
-        inherited.minServing().ifPresent(bound -> options.add("min-serving: " + text(bound)));
-        return options;
-    }
-
-    private static String text(CountOrPercent bound) {
-        return bound.percent() ? bound.percentText() : Integer.toString(bound.value());
+    private static List<String> spelled(PlanDefaults defaults) {
+        return defaults.values().entrySet().stream()
+                .map(entry -> entry.getKey().key() + ": " + entry.getValue())
+                .toList();
     }
 }

@@ -1,14 +1,11 @@
-package dev.rota.cli.command.script;
+package dev.rota.script;
 
-import dev.rota.cli.exit.CommandFailure;
-import dev.rota.cli.exit.ExitCode;
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.Problems;
 import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
-import dev.rota.input.YamlFiles;
 import dev.rota.wire.operator.v1.HttpCheck;
 import dev.rota.wire.operator.v1.Script;
 import dev.rota.wire.operator.v1.ScriptAnswer;
@@ -16,8 +13,6 @@ import dev.rota.wire.operator.v1.ScriptCheck;
 import dev.rota.wire.operator.v1.ScriptCommand;
 import dev.rota.wire.operator.v1.ScriptProblem;
 import dev.rota.wire.operator.v1.ScriptStep;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -45,23 +40,8 @@ public record ScriptFile(Script script, List<ScriptProblem> problems, Set<Intege
             .toArray(String[]::new);
     private static final Pattern PLACED = Pattern.compile("(?s)(?:.*?:)?(\\d+):(\\d+): (.*)");
 
-    /** Reads a file. The caller reports its problems. */
-    static ScriptFile read(Path path) {
-        if (!Files.exists(path) || Files.isDirectory(path)) {
-            throw CommandFailure.of(
-                    ExitCode.USAGE,
-                    Files.isDirectory(path) ? path + " is a directory" : path + " does not exist",
-                    "a script is a YAML file; see: rota help run");
-        }
-        try {
-            return read(YamlFiles.read(path));
-        } catch (ConfigException e) {
-            throw CommandFailure.of(ExitCode.USAGE, String.valueOf(e.getMessage()));
-        }
-    }
-
     /**
-     * Parses the text of a script. It reads no file, so the coordinator's console uses it too.
+     * Parses the text of a script.
      *
      * @throws ConfigException if it is not YAML
      */
@@ -69,8 +49,8 @@ public record ScriptFile(Script script, List<ScriptProblem> problems, Set<Intege
         return read(YamlDocument.parse(text, "script"));
     }
 
-    private static ScriptFile read(YamlNode root) {
-        OperationReader operations = new OperationReader();
+    /** The caller reports the problems. */
+    public static ScriptFile read(YamlNode root) {
         YamlMap file = root.map();
         file.allowOnly("name", "in-window", "at-close", "repeat", "steps", "finally");
         Script.Builder script = Script.newBuilder().setName(file.require("name").word());
@@ -87,7 +67,7 @@ public record ScriptFile(Script script, List<ScriptProblem> problems, Set<Intege
         Problems problems = root.problems();
         for (int number = 1; number <= Math.min(MAX_STEPS, steps.size()); number++) {
             int before = problems.lines().size();
-            ScriptStep read = step(steps.get(number - 1), operations);
+            ScriptStep read = step(steps.get(number - 1));
             if (problems.lines().size() > before) {
                 unread.add(number);
                 read = ScriptStep.getDefaultInstance();
@@ -105,7 +85,7 @@ public record ScriptFile(Script script, List<ScriptProblem> problems, Set<Intege
                 file);
     }
 
-    private static ScriptStep step(YamlNode node, OperationReader operations) {
+    private static ScriptStep step(YamlNode node) {
         YamlMap map = node.map();
         ScriptStep.Builder step = ScriptStep.newBuilder();
         map.allowOnly(KEYS);
@@ -128,7 +108,8 @@ public record ScriptFile(Script script, List<ScriptProblem> problems, Set<Intege
             case "run" -> step.setRun(command(value));
             case "wait" ->
                 step.setWaitMs(value.duration(Duration.ofSeconds(1), LONGEST).toMillis());
-            default -> step.setOperation(operations.read(OperationKind.of(task).orElseThrow(), value));
+            default ->
+                step.setOperation(OperationReader.read(OperationKind.of(task).orElseThrow(), value));
         }
         return step.build();
     }
@@ -193,7 +174,7 @@ public record ScriptFile(Script script, List<ScriptProblem> problems, Set<Intege
     }
 
     /** Adds the coordinator's problems to the file's own, with source positions. Omits those about steps that failed to parse. */
-    List<ScriptProblem> placed(List<ScriptProblem> found) {
+    private List<ScriptProblem> placed(List<ScriptProblem> found) {
         List<ScriptProblem> all = new ArrayList<>(problems);
         found.stream()
                 .filter(p -> !unread.contains(p.getStep()))
@@ -204,7 +185,7 @@ public record ScriptFile(Script script, List<ScriptProblem> problems, Set<Intege
     }
 
     /** Adds the source position. */
-    ScriptProblem placed(ScriptProblem found) {
+    private ScriptProblem placed(ScriptProblem found) {
         return at(place(found)).toBuilder().mergeFrom(found).build();
     }
 
