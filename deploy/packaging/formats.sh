@@ -62,7 +62,7 @@ build_deb() {
     system_root "$root" vendor-completions
     mv "$root"/usr/share/doc/rota/{LICENSE,copyright}
     install -D "$packaging/deb/update-trust" "$root/etc/ca-certificates/update.d/rota"
-    install -D -t "$root/DEBIAN" "$packaging"/deb/{postinst,prerm,postrm}
+    install -D -t "$root/DEBIAN" "$packaging"/deb/{preinst,postinst,prerm,postrm}
     echo /etc/ca-certificates/update.d/rota > "$root/DEBIAN/conffiles"
     (cd "$root" && find usr -type f -print0 | sort -z | xargs -0 md5sum) > "$root/DEBIAN/md5sums"
     fill "$packaging/deb/control" "VERSION=$(package_version)" "ARCHITECTURE=$architecture" "DEPENDS=$depends" \
@@ -82,6 +82,7 @@ build_rpm() {
     for library in $libraries; do requires+=" $library()(64bit)"; done
     system_root "$root" site-functions
     stamp "$root"
+    cp "$packaging/deb/preinst" "$work/rpm/"
     fill "$packaging/rota.spec" "VERSION=$(package_version)" "REQUIRES=$requires" > "$work/rpm/rota.spec"
     rpmbuild -bb --target "$architecture" --buildroot "$work/rpm/buildroot" --define "_topdir $work/rpm" --define "_tmppath $work/rpm" \
         --define "_dbpath $work/rpm/db" "$work/rpm/rota.spec" > "$work/rpm/log" 2>&1 || fail "rpmbuild failed: $(tail -n 20 "$work/rpm/log")"

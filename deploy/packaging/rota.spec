@@ -25,8 +25,10 @@ their Java runtime.
 %install
 cp -al "%{_topdir}/root/." "%{buildroot}"
 
-# Unlike the post scriptlet, this runs after the files of the previous version are gone.
+%pre -f %{_topdir}/preinst
+
 %posttrans
+# Unlike the post scriptlet, this runs after the files of the previous version are gone.
 /usr/lib/rota/libexec/package-hook activate
 
 %preun

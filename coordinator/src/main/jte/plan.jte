@@ -37,7 +37,7 @@
     @if(notesChanged)
       <p class="faint">The notes have changed since this plan was made, so only its quotations are shown.</p>
     @endif
-    @for(var hop : PlanSummary.hops(plan))
+    @for(var hop : plan.getHopsList())
       @if(plan.getHopsCount() > 1)
         <h3>${hop.getFrom()} → ${hop.getTo()}</h3>
       @endif

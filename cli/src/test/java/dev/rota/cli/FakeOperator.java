@@ -171,7 +171,13 @@ public final class FakeOperator extends RecordingOperator {
 
     @Override
     public void listCoordinators(ListCoordinatorsRequest request, StreamObserver<CoordinatorList> observer) {
-        answer(request, coordinators, observer);
+        // Commands ask this before they plan, so it is not among their requests.
+        if (failure().isPresent()) {
+            observer.onError(failure().get());
+        } else {
+            observer.onNext(coordinators);
+            observer.onCompleted();
+        }
     }
 
     @Override

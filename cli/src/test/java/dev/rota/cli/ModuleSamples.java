@@ -88,7 +88,7 @@ public final class ModuleSamples {
                     .setBefore(node.equals("n1") ? OLD : "")
                     .setAfter(NEW));
         }
-        return plan.build();
+        return PlanSamples.withOneHop(plan);
     }
 
     /** The plan that takes a reload back on the one node that has something of it. */

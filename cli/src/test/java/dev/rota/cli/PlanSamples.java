@@ -21,7 +21,7 @@ public final class PlanSamples {
     private PlanSamples() {}
 
     public static Plan softPlan() {
-        return Plan.newBuilder()
+        return withOneHop(Plan.newBuilder()
                 .setId(PLAN_ID)
                 .setCluster("chat")
                 .setProduct("ejabberd")
@@ -54,12 +54,11 @@ public final class PlanSamples {
                 .setCreatedAt(at(-60_000))
                 .setCreatedBy("operator")
                 .setArtifactSha256(SHA)
-                .setRecipeDigest("b5bb9d8014a0f9b1d61e21e796d78dccdf1352f23cd32812f4850b878ae4944c")
-                .build();
+                .setRecipeDigest("b5bb9d8014a0f9b1d61e21e796d78dccdf1352f23cd32812f4850b878ae4944c"));
     }
 
     public static Plan fullStopPlan() {
-        return softPlan().toBuilder()
+        return withOneHop(softPlan().toBuilder()
                 .setMode("full-stop")
                 .setStrategy("shrink")
                 .setFrom("23.01")
@@ -82,8 +81,7 @@ public final class PlanSamples {
                 .addBatches(Batch.newBuilder()
                         .setTitle("grow")
                         .addLanes(lane("n2", "install", "start", "join", "verify"))
-                        .addLanes(lane("n3", "install", "start", "join", "verify")))
-                .build();
+                        .addLanes(lane("n3", "install", "start", "join", "verify"))));
     }
 
     /** A plan that rests on release notes. */
@@ -102,31 +100,30 @@ public final class PlanSamples {
                 .setLastLine(22)
                 .setQuote("ALTER TABLE users ADD COLUMN nick text;")
                 .build();
-        return fullStopPlan().toBuilder()
-                .clearReasons()
-                .addReasons(reason("NOTES_BAN", "no release on the way forbids a soft upgrade", false))
-                .addReasons(
-                        reason(
+        return withOneHop(
+                fullStopPlan().toBuilder()
+                        .clearReasons()
+                        .addReasons(reason("NOTES_BAN", "no release on the way forbids a soft upgrade", false))
+                        .addReasons(reason(
                                         "NOTES_UNCLEAR",
                                         "a ban that depends on something unknown: 'if you use SQL storage'",
                                         true)
                                 .toBuilder()
                                 .setCited(ban))
-                .addFindings(ban)
-                .addFindings(change)
-                .addManual(ManualStep.newBuilder()
-                        .setId("m1")
-                        .setWhen("before-start")
-                        .setTitle("run 1 SQL statement (mysql)")
-                        .addLines("ALTER TABLE users ADD COLUMN nick text;")
-                        .setCited(change))
-                .addManual(ManualStep.newBuilder()
-                        .setId("m2")
-                        .setWhen("after")
-                        .setTitle("check the proxy: websockets are served under another path")
-                        .setCited(ban))
-                .putAssumed("storage", "mysql")
-                .build();
+                        .addFindings(ban)
+                        .addFindings(change)
+                        .addManual(ManualStep.newBuilder()
+                                .setId("m1")
+                                .setWhen("before-start")
+                                .setTitle("run 1 SQL statement (mysql)")
+                                .addLines("ALTER TABLE users ADD COLUMN nick text;")
+                                .setCited(change))
+                        .addManual(ManualStep.newBuilder()
+                                .setId("m2")
+                                .setWhen("after")
+                                .setTitle("check the proxy: websockets are served under another path")
+                                .setCited(ban))
+                        .putAssumed("storage", "mysql"));
     }
 
     /** A plan of two hops, the second a full stop. */
@@ -169,6 +166,7 @@ public final class PlanSamples {
                         .setCited(oneWay))
                 .build();
         return soft.toBuilder()
+                .clearHops()
                 .setMode("full-stop")
                 .setStrategy("shrink")
                 .setTo("24.06")
@@ -177,7 +175,8 @@ public final class PlanSamples {
                 .addAllReasons(second.getReasonsList())
                 .addBatches(Batch.newBuilder()
                         .setTitle("upgrade n1")
-                        .addLanes(lane("n1", "stop", "install", "migrate", "start", "verify")))
+                        .addLanes(lane("n1", "stop", "install", "migrate", "start", "verify"))
+                        .setReversibility("irreversible"))
                 .addHops(first)
                 .addHops(second)
                 .addManual(ManualStep.newBuilder()
@@ -187,6 +186,23 @@ public final class PlanSamples {
                         .setTitle("check the configuration: the option is called use_acl now"))
                 .putBasis("the release notes of ejabberd", SHA)
                 .putBasis("the catalogue's releases from 23.10 to 24.06", SHA)
+                .build();
+    }
+
+    /** Gives a plan the hop that its own fields describe, and makes its batches reversible by default. */
+    public static Plan withOneHop(Plan.Builder plan) {
+        plan.getBatchesBuilderList().stream()
+                .filter(batch -> batch.getReversibility().isEmpty())
+                .forEach(batch -> batch.setReversibility("reversible"));
+        return plan.clearHops()
+                .addHops(Hop.newBuilder()
+                        .setFrom(plan.getFrom())
+                        .setTo(plan.getTo())
+                        .setMode(plan.getMode())
+                        .addAllReasons(plan.getReasonsList())
+                        .setStrategy(plan.getStrategy())
+                        .setArtifactSha256(plan.getArtifactSha256())
+                        .setBatches(plan.getBatchesCount()))
                 .build();
     }
 

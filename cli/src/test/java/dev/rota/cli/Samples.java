@@ -84,6 +84,7 @@ public final class Samples {
                 .setLeaderName("c1")
                 .setTerm(7)
                 .setCommittedIndex(4711)
+                .setFeatureLevel(11)
                 .addCoordinators(coordinator("c1", "leader", true).setClustersAgree(true))
                 .addCoordinators(
                         coordinator("c2", "follower", true).setBehind(12).setClustersAgree(false))

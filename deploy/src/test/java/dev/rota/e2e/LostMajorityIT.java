@@ -43,7 +43,7 @@ class LostMajorityIT {
 
     @Test
     void aReturningMajorityOfTheReleasedVersionIsFenced() throws IOException, InterruptedException, Unavailable {
-        follow(RotaPackages.released("d9bb2f7"));
+        follow(RotaPackages.released(RotaPackages.previous()));
     }
 
     /** Agents and coordinators start with version {@code before}, and the lost coordinators return with it. */

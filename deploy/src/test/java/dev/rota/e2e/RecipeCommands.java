@@ -6,6 +6,7 @@ import dev.rota.contract.Parameter;
 import dev.rota.contract.Phase;
 import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
+import dev.rota.contract.RecipeLoader;
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Template;
 import dev.rota.contract.Values;
@@ -16,6 +17,8 @@ import dev.rota.demo.Site;
 import dev.rota.demo.Unavailable;
 import dev.rota.demo.standin.Tools;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,6 +71,14 @@ final class RecipeCommands {
         released = first;
     }
 
+    private static Recipe ofFirstRelease(String name) throws IOException {
+        Path archive = Path.of(
+                System.getProperty("rota.repository"), "deploy/src/test/resources/released/d9bb2f7/recipes.zip");
+        try (FileSystem zip = FileSystems.newFileSystem(archive)) {
+            return RecipeLoader.load(Files.readString(zip.getPath(name + ".yaml")), name + ".yaml");
+        }
+    }
+
     /** Has the commands find a program by that name. */
     void program(String name, List<String> command) throws IOException {
         Tools.program(bin, name, command);
@@ -82,8 +93,8 @@ final class RecipeCommands {
     /** The words of that command, which may be one of a reload. */
     List<String> command(String recipe, Phase phase, boolean back, String title, Map<String, String> given)
             throws IOException {
-        List<Recipe> revisions = BUILT_IN.revisions(recipe);
-        Recipe loaded = revisions.get(released ? revisions.size() - 1 : 0);
+        Recipe loaded =
+                released ? ofFirstRelease(recipe) : BUILT_IN.find(recipe).orElseThrow();
         Optional<PhaseSpec> ofReload =
                 loaded.modules().map(modules -> (back ? modules.rollback() : modules.phases()).get(phase));
         Work.Run work = Stream.concat(loaded.phase(phase, back).stream(), ofReload.stream())

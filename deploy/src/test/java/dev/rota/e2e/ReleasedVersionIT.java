@@ -23,13 +23,16 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Upgrades Rota itself, process by process, from a build of each release that has a rollout held. */
+/** Upgrades Rota itself from a build of each release that has a rollout held. */
 @Tag("packages")
 class ReleasedVersionIT {
+    private static final String STEP = "stop all of Rota";
+
     private final Path current = Path.of(System.getProperty("rota.repository")).toAbsolutePath();
 
     @TempDir
@@ -39,24 +42,11 @@ class ReleasedVersionIT {
     @TempDir
     private Path installed;
 
-    @ParameterizedTest
-    @MethodSource("dev.rota.e2e.RotaPackages#releases")
-    void everyMixOfVersionsWorks(String commit) throws IOException, InterruptedException, Unavailable {
-        Path released = RotaPackages.released(commit);
-        linkRepository();
-        for (String program : List.of("rota", "rota-agent", "rota-coordinator")) {
-            install(released, program);
-        }
-        try (Stage stage = new Stage(installed, directory, "sample", 2, Optional.empty(), 3, Network.LOOPBACK)) {
+    @Test
+    void everyMixWithThePreviousReleaseWorks() throws IOException, InterruptedException, Unavailable {
+        try (Stage stage = stage(RotaPackages.previous(), 3)) {
             Installation rota = stage.rota();
-            rota.withDefaultReview();
-            stage.bringUp();
-            rota.addReleases();
-            stage.product().injectFault("start", "n2", "1.1");
-            apply(rota, Scene.HELD, "plan", "shop", "--to", "1.1");
-            JsonObject held = rota.rollout();
-            // The first release reports no level.
-            long featureLevel = Math.max(FeatureLevel.INITIAL, Json.number(coordinators(rota), "featureLevel"));
+            JsonObject held = hold(stage);
 
             install(current, "rota-coordinator");
             restart(rota, "c1");
@@ -71,7 +61,7 @@ class ReleasedVersionIT {
             assertThat(stage.product().verify("1.1")).isEmpty();
             String restart = plan(rota, "restart", "shop");
             JsonObject finished = rota.rollout();
-            assertThat(Json.number(coordinators(rota), "featureLevel")).isEqualTo(featureLevel);
+            assertThat(Json.number(coordinators(rota), "featureLevel")).isEqualTo(FeatureLevel.PREVIOUS);
 
             // The released coordinator has read everything that the new ones wrote.
             // With both of them running, they could pass the leadership to each other for ever.
@@ -91,6 +81,57 @@ class ReleasedVersionIT {
             apply(rota, Scene.DONE, "plan", "shop", "--rollback-of", Json.text(held, "id"));
             assertThat(stage.product().verify("1.0")).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.rota.e2e.RotaPackages#older")
+    void anOlderReleaseIsRefusedAndItsRolloutContinuesAfterAFullStop(String commit)
+            throws IOException, InterruptedException, Unavailable {
+        try (Stage stage = stage(commit, 1)) {
+            Installation rota = stage.rota();
+            JsonObject held = hold(stage);
+            install(current, "rota");
+            assertThat(rota.rota("restart", "shop", "--dry-run").output()).contains(STEP);
+
+            install(current, "rota-coordinator");
+            rota.killCoordinator();
+            rota.startCoordinator();
+            await("the old agent is refused")
+                    .until(() -> Files.readString(rota.agentLog("n1")).contains(STEP));
+
+            install(current, "rota-agent");
+            rota.stopAgent("n1");
+            rota.startAgent("n1");
+            restartAgent(rota, "n2");
+            assertSameRollout(rota.rollout(), held);
+            stage.product().heal();
+            if (rota.rota("why", "shop").output().contains("adopt-recipe")) {
+                rota.rota("rollouts", "adopt-recipe", "shop", "--reason", "Rota was upgraded")
+                        .orThrow("adopt-recipe");
+            }
+            rota.rota("rollouts", "retry", "shop").orThrow("retry");
+            rota.rota("rollouts", "watch", "shop").orThrow("watch");
+            assertThat(stage.product().verify("1.1")).isEmpty();
+        }
+    }
+
+    private Stage stage(String commit, int coordinators) throws IOException, InterruptedException, Unavailable {
+        Path released = RotaPackages.released(commit);
+        linkRepository();
+        for (String program : List.of("rota", "rota-agent", "rota-coordinator")) {
+            install(released, program);
+        }
+        return new Stage(installed, directory, "sample", 2, Optional.empty(), coordinators, Network.LOOPBACK);
+    }
+
+    private static JsonObject hold(Stage stage) throws IOException, InterruptedException, Unavailable {
+        Installation rota = stage.rota();
+        rota.withDefaultReview();
+        stage.bringUp();
+        rota.addReleases();
+        stage.product().injectFault("start", "n2", "1.1");
+        apply(rota, Scene.HELD, "plan", "shop", "--to", "1.1");
+        return rota.rollout();
     }
 
     /** Each poll starts a JVM. */

@@ -2,6 +2,7 @@ package dev.rota.e2e;
 
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import com.google.common.collect.Iterables;
 import dev.rota.demo.Processes;
 import dev.rota.demo.SystemdHosts;
 import java.io.IOException;
@@ -63,6 +64,15 @@ final class RotaPackages {
                 .toList();
     }
 
+    static String previous() throws IOException {
+        return Iterables.getLast(releases());
+    }
+
+    /** The releases before the previous one, oldest first. */
+    static List<String> older() throws IOException {
+        return releases().subList(0, releases().size() - 1);
+    }
+
     /** The directory of a build of a released commit. Its programs are in {@code deploy/bin}. */
     static Path released(String commit) throws IOException, InterruptedException {
         return Path.of(run(List.of(REPOSITORY.resolve("deploy/lib/released.sh").toString(), commit), 1));
@@ -70,8 +80,7 @@ final class RotaPackages {
 
     /** The package of the last release, built by its own script, without class-data archives. */
     static Path releasedDeb() throws IOException, InterruptedException {
-        List<String> releases = releases();
-        return build(released(releases.get(releases.size() - 1)), "--only", "deb", "--no-class-data");
+        return build(released(previous()), "--only", "deb", "--no-class-data");
     }
 
     /** The version in the name of a .deb. */

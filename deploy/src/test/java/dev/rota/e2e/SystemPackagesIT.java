@@ -73,7 +73,7 @@ class SystemPackagesIT {
 
     @Test
     @Tag("packages")
-    void thePackageTakesOverTheLastReleaseInstalledManually() throws IOException, InterruptedException {
+    void thePackageTakesOverTheFirstReleaseOnceThatIsStopped() throws IOException, InterruptedException {
         try (InstalledHost host = InstalledHost.withJava(directory)) {
             copyFirstRelease(host.shared());
             host.sh("cp -r /shared/rota /usr/lib/; ln -s /usr/lib/rota/bin/* /usr/local/bin/");
@@ -95,9 +95,12 @@ class SystemPackagesIT {
             host.await("test -s /srv/hooks/first.pid");
 
             host.sh("systemctl stop by-hand");
-            assertThat(host.sh("dpkg --install " + host.share(RotaPackages.deb(NEXT))))
+            String install = "dpkg --install " + host.share(RotaPackages.deb(NEXT));
+            assertThat(host.sh("! " + install + " 2>&1")).contains("stop all of Rota");
+            host.sh("test ! -e /usr/lib/rota/libexec; systemctl stop rota-agent");
+            assertThat(host.sh(install))
                     .contains("/etc/systemd/system/rota-agent.service overrides the package's unit");
-            host.sh("systemctl enable --now rota-coordinator");
+            host.sh("systemctl enable --now rota-coordinator rota-agent");
 
             host.assertRuns("/srv/hooks/first.pid");
             host.release("first", "");

@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,8 +102,8 @@ public final class Recipes {
     }
 
     /**
-     * The recipe of that name, then the different revisions that earlier releases of Rota shipped, newest first. An operator's recipe has
-     * no earlier revisions, even if it replaces a built-in one. Earlier revisions also get the newest one's hazards, which are facts about
+     * The recipe of that name, then that of the previous release of Rota, if it differs. An operator's recipe has
+     * no earlier revision, even if it replaces a built-in one. An earlier revision also gets the newest one's hazards, which are facts about
      * the product and concern only the planner.
      */
     public List<Recipe> revisions(String name) {
@@ -122,16 +121,14 @@ public final class Recipes {
         if (!isBuiltIn(current)) {
             return List.of(current);
         }
-        Map<String, Recipe> byDigest = new LinkedHashMap<>(Map.of(current.digest(), current));
         String file = current.name() + SUFFIX;
-        for (RecipeArchive archive : RecipeArchive.newestFirst()) {
-            archive.find(file).ifPresent(text -> {
-                Recipe earlier = RecipeLoader.load(text, BUILT_IN_SOURCE + archive.prefix() + file, archive);
-                byDigest.putIfAbsent(
-                        earlier.digest(), earlier.withHazards(current.upgrades().hazards()));
-            });
-        }
-        return List.copyOf(byDigest.values());
+        RecipeArchive archive = new RecipeArchive();
+        return archive.find(file)
+                .map(text -> RecipeLoader.load(text, BUILT_IN_SOURCE + RecipeArchive.PREFIX + file, archive))
+                .filter(previous -> !previous.digest().equals(current.digest()))
+                .map(previous ->
+                        List.of(current, previous.withHazards(current.upgrades().hazards())))
+                .orElse(List.of(current));
     }
 
     public Recipe system() {
@@ -174,12 +171,9 @@ public final class Recipes {
     }
 
     private static String builtInText(String path) {
-        for (RecipeArchive archive : RecipeArchive.newestFirst()) {
-            if (path.startsWith(archive.prefix())) {
-                return archive.read(path.substring(archive.prefix().length()));
-            }
-        }
-        return resource(path);
+        return path.startsWith(RecipeArchive.PREFIX)
+                ? new RecipeArchive().read(path.substring(RecipeArchive.PREFIX.length()))
+                : resource(path);
     }
 
     static String resource(String name) {

@@ -149,8 +149,7 @@ public enum RefusalCode {
     WINDOW_EXISTS,
     WINDOW_IN_USE,
     WINDOW_OVER,
-    WINDOW_SCOPE,
-    COPY_UNSUPPORTED;
+    WINDOW_SCOPE;
 
     /** Whether a code received as text is this one. */
     public boolean matches(String code) {

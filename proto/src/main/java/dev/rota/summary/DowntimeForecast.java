@@ -21,7 +21,7 @@ public final class DowntimeForecast {
     private DowntimeForecast() {}
 
     public static String of(Plan plan) {
-        List<Hop> stops = PlanSummary.hops(plan).stream()
+        List<Hop> stops = plan.getHopsList().stream()
                 .filter(hop -> !hop.getMode().equals("soft"))
                 .toList();
         if (plan.getHostsCount() > 0) {
@@ -71,7 +71,7 @@ public final class DowntimeForecast {
 
     /** The roles and shards that have no other node during a soft turn, and the clusters that run only on the patched hosts. */
     private static String partialOutages(Plan plan) {
-        List<Lane> turns = PlanSummary.hops(plan).stream()
+        List<Lane> turns = plan.getHopsList().stream()
                 .filter(hop -> hop.getMode().equals("soft"))
                 .flatMap(hop -> lanes(PlanSummary.batches(plan, hop)))
                 .filter(lane -> lane.getPhasesList().stream().anyMatch(TAKES_OUT::contains))

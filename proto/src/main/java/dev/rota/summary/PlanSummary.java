@@ -32,21 +32,6 @@ public final class PlanSummary {
 
     private PlanSummary() {}
 
-    /** A plan of an older coordinator has no hops, and counts as one. */
-    public static List<Hop> hops(Plan plan) {
-        return plan.getHopsCount() > 0
-                ? plan.getHopsList()
-                : List.of(Hop.newBuilder()
-                        .setFrom(plan.getFrom())
-                        .setTo(plan.getTo())
-                        .setMode(plan.getMode())
-                        .addAllReasons(plan.getReasonsList())
-                        .setStrategy(plan.getStrategy())
-                        .setArtifactSha256(plan.getArtifactSha256())
-                        .setBatches(plan.getBatchesCount())
-                        .build());
-    }
-
     public static List<Batch> batches(Plan plan, Hop hop) {
         return plan.getBatchesList().subList(hop.getFirstBatch(), hop.getFirstBatch() + hop.getBatches());
     }
@@ -143,7 +128,7 @@ public final class PlanSummary {
     /** What an operator should know before applying the plan. */
     public static List<String> warnings(Plan plan) {
         List<String> warnings = new ArrayList<>();
-        for (Hop hop : hops(plan)) {
+        for (Hop hop : plan.getHopsList()) {
             for (Undo undo : hop.getUndoList()) {
                 if (!undo.getPossible() && undo.hasCited()) {
                     warnings.add("the notes describe an irreversible change: " + quote(undo.getCited()));
@@ -264,7 +249,7 @@ public final class PlanSummary {
     /** The weakest evidence among the plan's hops. */
     static Optional<String> weakest(Plan plan, Function<Hop, String> source) {
         return Stream.of("unproven", "promised", "tested", "rehearsed")
-                .filter(label -> hops(plan).stream().map(source).anyMatch(label::equals))
+                .filter(label -> plan.getHopsList().stream().map(source).anyMatch(label::equals))
                 .findFirst();
     }
 
@@ -272,7 +257,7 @@ public final class PlanSummary {
     public static String smokeTests(Plan plan) {
         List<String> tests = plan.getOversight().getSmokeTestsList();
         boolean turns = !RollbackStatement.recovers(plan)
-                && hops(plan).stream().anyMatch(hop -> hop.getMode().equals("soft"));
+                && plan.getHopsList().stream().anyMatch(hop -> hop.getMode().equals("soft"));
         String off = plan.getOversight().getSmokeTestsOffList().stream()
                 .filter(any -> plan.getOversight().getUntested().isEmpty())
                 .map(test -> "; '" + test.getName() + "' is off until the agents set "
@@ -299,7 +284,7 @@ public final class PlanSummary {
     }
 
     private static String occasion(Plan plan, MetricGate gate) {
-        if (hops(plan).stream().noneMatch(hop -> hop.getMode().equals("soft"))) {
+        if (plan.getHopsList().stream().noneMatch(hop -> hop.getMode().equals("soft"))) {
             return "all nodes serve again";
         }
         if (!gate.getAfter().equals("canaries")) {

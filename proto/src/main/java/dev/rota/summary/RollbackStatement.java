@@ -20,7 +20,7 @@ public final class RollbackStatement {
 
     /** The statement; of a plan that {@link #recovers}, whether it keeps the data. Empty if there is nothing to say. */
     public static String of(Plan plan) {
-        List<Undo> notes = PlanSummary.hops(plan).stream()
+        List<Undo> notes = plan.getHopsList().stream()
                 .flatMap(hop -> hop.getUndoList().stream())
                 .toList();
         boolean lossless = notes.stream().allMatch(Undo::getPossible);
@@ -61,9 +61,6 @@ public final class RollbackStatement {
         if (irreversible.isPresent() && !finalizes) {
             return "not possible with Rota once the batch '"
                     + irreversible.get().getTitle() + "' starts";
-        }
-        if (first(plan, "").isPresent()) {
-            return "unknown: the coordinator does not report it";
         }
         String limit = finalizes || !plan.getFinalization().isEmpty() ? ", until finalize begins" : "";
         String statement = first(plan, "with-restore").isPresent()

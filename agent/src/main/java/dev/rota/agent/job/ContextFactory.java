@@ -249,7 +249,7 @@ public record ContextFactory(
                         .isPresent();
     }
 
-    /** The step's own hop. Older coordinators send no hop id, so the rollout id is the fallback. */
+    /** The step's own hop. Stored jobs of the first release name only their rollout. */
     static String hop(RunStep order) {
         return JobId.hop(order.getValuesOrDefault(Values.HOP_ID, order.getId().getRolloutId()));
     }

@@ -105,12 +105,6 @@ final class FailoverProbe {
                     .withDeadlineAfter(CALL_LIMIT)
                     .identify(IdentifyRequest.getDefaultInstance())
                     .getName();
-        } catch (StatusRuntimeException e) {
-            // The leader knows this call, so an older release is another coordinator.
-            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-                return "";
-            }
-            throw e;
         } finally {
             channel.shutdownNow();
         }

@@ -103,18 +103,15 @@ class SettingsLoaderTest {
 
     @Test
     void offersEarlierRevisionsOnlyIfTheyAcceptTheParameters() throws IOException {
-        assertThat(earlierRecipes("balancer: http://lb")).containsOnly("ejabberd", "system");
-        assertThat(earlierRecipes("root: /opt/e"))
-                .as("a required parameter is missing")
-                .containsOnly("system");
-        assertThat(earlierRecipes("balancer: http://lb\n  layout: package"))
+        assertThat(earlierRecipes("balancer: http://lb")).contains("ejabberd");
+        assertThat(earlierRecipes("balancer: http://lb\n  skip: /srv/uploads"))
                 .as("a newer parameter is set")
-                .containsOnly("system");
+                .doesNotContain("ejabberd");
     }
 
     private List<String> earlierRecipes(String parameters) throws IOException {
         return load(GOOD.replace("sample", "ejabberd").replace("root: /srv/shop", parameters)).earlier().stream()
-                .filter(revision -> revision.recipe().source().contains("released/1/"))
+                .filter(revision -> revision.recipe().source().contains("previous/"))
                 .map(revision -> revision.recipe().name())
                 .toList();
     }

@@ -170,7 +170,8 @@ class StepSecretsTest {
     @Test
     void aStepOfAReleasedRevisionHasItsSecretsRedacted() throws IOException {
         List<Recipe> revisions = Recipes.load(null).revisions("mattermost");
-        Recipe released = revisions.get(revisions.size() - 1);
+        Recipe released = RecipeLoader.load(
+                Recipes.text(revisions.get(0)).replace("secret: true", "secret: false"), "earlier.yaml");
         assertThat(released.secretParameters()).isEmpty();
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.start();

@@ -234,9 +234,4 @@ public final class CallFailures {
         String line = text.strip().replaceAll("\\s*\\R\\s*", " ");
         return Text.excerpt(line, LONGEST_SENTENCE);
     }
-
-    /** Whether the coordinator does not know the method. */
-    public static boolean unimplemented(CommandFailure failure) {
-        return Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED;
-    }
 }

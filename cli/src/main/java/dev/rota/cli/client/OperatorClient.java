@@ -1,5 +1,8 @@
 package dev.rota.cli.client;
 
+import dev.rota.cli.exit.CommandFailure;
+import dev.rota.contract.RefusalCode;
+import dev.rota.internal.PreviousRelease;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AccessControlGrpc;
@@ -128,17 +131,8 @@ public final class OperatorClient implements AutoCloseable {
     }
 
     public Plan createPlan(CreatePlanRequest request) {
-        if (request.hasReconfigure()) {
-            OptionSupport.requireLevel("'rota reconfigure'", OptionSupport.RECONFIGURATION_LEVEL, coordinators());
-        }
-        if (request.getBackup()) {
-            OptionSupport.requireLevel("'rota backup'", OptionSupport.BACKUPS_LEVEL, coordinators());
-        }
-        if (request.getFromBackups()) {
-            OptionSupport.requireDataRecord("--from-backups", coordinators());
-        }
-        return OptionSupport.require(
-                request, call(timeout.plus(AGENTS_ASKED), stub -> stub.createPlan(request)), this::coordinators);
+        requireSupportedLeader();
+        return call(timeout.plus(AGENTS_ASKED), stub -> stub.createPlan(request));
     }
 
     /** Starts the finalize phase that an upgrade left pending; returns the new rollout. */
@@ -173,12 +167,7 @@ public final class OperatorClient implements AutoCloseable {
 
     /** Records the current state of nodes as their expected state. */
     public NodeList acceptNodes(AcceptNodesRequest request) {
-        if (request.getRestored()) {
-            OptionSupport.requireDataRecord("--restored", coordinators());
-        }
-        if (!request.getData().isEmpty() || request.getFinalized()) {
-            OptionSupport.requireLevel("--data", OptionSupport.OBSERVED_DATA_LEVEL, coordinators());
-        }
+        requireSupportedLeader();
         return call(timeout.plus(AGENTS_ASKED), stub -> stub.acceptNodes(request));
     }
 
@@ -190,9 +179,20 @@ public final class OperatorClient implements AutoCloseable {
     /** Creates a join token. An older coordinator would take a coordinator's token for a node's. */
     public CreatedToken createToken(CreateTokenRequest request) {
         if (!request.getCoordinator().isEmpty()) {
-            OptionSupport.requireLevel("--coordinator NAME", OptionSupport.COORDINATOR_TOKENS_LEVEL, coordinators());
+            requireSupportedLeader();
         }
         return call(AccessControlGrpc.getCreateTokenMethod(), request);
+    }
+
+    /** An older coordinator would ignore the options that it does not know. */
+    private void requireSupportedLeader() {
+        CoordinatorList list = coordinators();
+        boolean supported = list.getFeatureLevel() >= PreviousRelease.FEATURE_LEVEL
+                || list.getCoordinatorsList().stream()
+                        .anyMatch(member -> member.getSupportedFeatureLevel() > PreviousRelease.FEATURE_LEVEL);
+        if (!supported) {
+            throw CommandFailure.refused(RefusalCode.FEATURE_LEVEL.name(), PreviousRelease.refusal("the coordinator"));
+        }
     }
 
     public CoordinatorList coordinators() {
@@ -206,7 +206,7 @@ public final class OperatorClient implements AutoCloseable {
 
     /** Checks a script and, unless only a check was requested, runs it. */
     public ScriptAnswer runScript(RunScriptRequest request) {
-        OptionSupport.require(request.getScript(), this::coordinators);
+        requireSupportedLeader();
         boolean mayFetch = request.getScript().getStepsList().stream()
                 .anyMatch(step -> step.getOperation().getTo().equals("latest"));
         return call(OperatorGrpc.getRunScriptMethod(), request, mayFetch ? FETCH_LIMIT : Duration.ZERO);

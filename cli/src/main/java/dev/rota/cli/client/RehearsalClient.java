@@ -1,17 +1,13 @@
 package dev.rota.cli.client;
 
-import dev.rota.cli.exit.CommandFailure;
-import dev.rota.cli.exit.ExitCode;
-import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.CancelRehearsalRequest;
 import dev.rota.wire.operator.v1.GetRehearsalRequest;
 import dev.rota.wire.operator.v1.OverrideRehearsalRequest;
 import dev.rota.wire.operator.v1.Rehearsal;
 import dev.rota.wire.operator.v1.RehearsalsGrpc;
 import dev.rota.wire.operator.v1.StartRehearsalRequest;
-import io.grpc.MethodDescriptor;
 
-/** The calls of the service {@code Rehearsals}, which older coordinators lack. */
+/** The calls of the service {@code Rehearsals}. */
 public final class RehearsalClient {
     private final OperatorClient client;
 
@@ -21,7 +17,7 @@ public final class RehearsalClient {
 
     /** An empty {@code node} lets the coordinator choose. */
     public Rehearsal start(String requestId, String plan, String node) {
-        return call(
+        return client.call(
                 RehearsalsGrpc.getStartRehearsalMethod(),
                 StartRehearsalRequest.newBuilder()
                         .setRequestId(requestId)
@@ -31,13 +27,13 @@ public final class RehearsalClient {
     }
 
     public Rehearsal get(String subject) {
-        return call(
+        return client.call(
                 RehearsalsGrpc.getGetRehearsalMethod(),
                 GetRehearsalRequest.newBuilder().setSubject(subject).build());
     }
 
     public Rehearsal cancel(String requestId, String subject) {
-        return call(
+        return client.call(
                 RehearsalsGrpc.getCancelRehearsalMethod(),
                 CancelRehearsalRequest.newBuilder()
                         .setRequestId(requestId)
@@ -46,28 +42,12 @@ public final class RehearsalClient {
     }
 
     public Rehearsal override(String requestId, String subject, String reason) {
-        return call(
+        return client.call(
                 RehearsalsGrpc.getOverrideRehearsalMethod(),
                 OverrideRehearsalRequest.newBuilder()
                         .setRequestId(requestId)
                         .setSubject(subject)
                         .setReason(reason)
                         .build());
-    }
-
-    private <Q> Rehearsal call(MethodDescriptor<Q, Rehearsal> method, Q request) {
-        try {
-            return client.call(method, request);
-        } catch (CommandFailure failure) {
-            if (CallFailures.unimplemented(failure)) {
-                throw CommandFailure.refused(
-                                ExitCode.REFUSED,
-                                "the coordinators are too old for rehearsals; nothing was started",
-                                RefusalCode.FEATURE_LEVEL.name(),
-                                failure)
-                        .hint("upgrade all coordinators");
-            }
-            throw failure;
-        }
     }
 }

@@ -18,7 +18,6 @@ import dev.rota.wire.operator.v1.GetPlanRequest;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
-import dev.rota.wire.operator.v1.ListCoordinatorsRequest;
 import dev.rota.wire.operator.v1.ListModulesRequest;
 import dev.rota.wire.operator.v1.ListNodesRequest;
 import dev.rota.wire.operator.v1.ListReleasesRequest;
@@ -71,7 +70,6 @@ class RequestTest {
                                 .setNoCanary(true)
                                 .setDeferFinalize(false)
                                 .build()),
-                Arguments.of("coordinators list", ListCoordinatorsRequest.getDefaultInstance()),
                 Arguments.of(
                         "nodes accept n2 --reason restored",
                         AcceptNodesRequest.newBuilder()

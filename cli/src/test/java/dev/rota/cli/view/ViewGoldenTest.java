@@ -173,7 +173,6 @@ class ViewGoldenTest {
                         ViewGoldenTest::plan),
                 new View<>("plan-turns", TurnSamples.turns(), ViewGoldenTest::plan),
                 new View<>("rollout-paused", TurnSamples.paused(), RolloutView::text),
-                new View<>("plan-empty", Plan.getDefaultInstance(), ViewGoldenTest::plan),
                 new View<>("rollouts", Samples.rollouts(), RolloutsView::text),
                 new View<>("rollouts-empty", RolloutList.getDefaultInstance(), RolloutsView::text),
                 new View<>("rollout-started", Samples.started(), RolloutView::text),

@@ -2,7 +2,6 @@ package dev.rota.coordinator.app;
 
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.ProgramVersion;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.grpc.peer.PeerChannels;
 import dev.rota.coordinator.grpc.peer.PeerClients;
@@ -90,7 +89,7 @@ record PeerWiring(Catalogue catalogue, ArtifactReconciler care, PeerService serv
                 .setPeer(addresses.ownPeer())
                 .putAllSharedSettings(members.settings());
         // Without a leader, a new member knows only the names that it was given.
-        if (!members.leaderName().isEmpty() && members.featureLevel() >= FeatureLevel.COORDINATOR_TOKENS) {
+        if (!members.leaderName().isEmpty()) {
             members.voters().forEach(voter -> description.putVoters(voter.name(), voter.connected()));
         }
         return description.build();

@@ -19,7 +19,6 @@ import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.ledger.Entry;
-import dev.rota.coordinator.legacy.LegacyState;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.wire.journal.v1.ConfirmedRecord;
@@ -41,13 +40,8 @@ import java.util.TreeMap;
 public final class EntryCodec {
     private EntryCodec() {}
 
-    /** The entry as a journal record of formats 1 to 6, without the fields that they lack. */
-    public static byte[] encode(Entry entry) {
-        return LegacyState.encode(record(entry));
-    }
-
     /** The whole entry. */
-    static EntryRecord record(Entry entry) {
+    public static EntryRecord record(Entry entry) {
         return entry.accept(new EntryEncoder()).setRequestId(entry.requestId()).build();
     }
 

@@ -4,15 +4,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.rota.contract.Digest;
 import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.domain.catalogue.ReleaseRecords;
-import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;
-import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.legacy.LegacyState;
 import dev.rota.coordinator.rollout.state.Event;
-import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.OutcomeRecord;
 import dev.rota.wire.journal.v1.SnapshotRecord;
 import dev.rota.wire.journal.v1.StateChangeRecord;
@@ -32,7 +28,7 @@ public final class JournalState {
     /** Identifies the last record that was applied; the next one must name it as its base. */
     private final long head;
 
-    /** Present below {@link FeatureLevel#OUTCOMES}, where all members must decide as the older release does. */
+    /** The importer's state, from the first record or snapshot of formats 1 to 6 until a level is committed. */
     private final Optional<LegacyState> legacy;
 
     private JournalState(CoordinatorState state, int featureLevel, long head, Optional<LegacyState> legacy) {
@@ -54,7 +50,7 @@ public final class JournalState {
 
     /** The state before the first record. */
     public static JournalState empty() {
-        return legacy(CoordinatorState.empty(), LegacyState.empty());
+        return new JournalState(CoordinatorState.empty(), FeatureLevel.INITIAL, 0, Optional.empty());
     }
 
     /**
@@ -65,16 +61,12 @@ public final class JournalState {
     public static JournalState restore(byte[] snapshot) {
         SnapshotRecord header = SnapshotCodec.parse(snapshot);
         CoordinatorState state = SnapshotCodec.decode(snapshot);
-        return header.getFormat() < FeatureLevel.OUTCOMES
-                ? legacy(state, LegacyState.restore(snapshot))
+        return header.getFormat() <= FeatureLevel.INITIAL
+                ? new JournalState(state, FeatureLevel.INITIAL, 0, Optional.of(LegacyState.restore(snapshot)))
                 : new JournalState(state, header.getFormat(), header.getHead(), Optional.empty());
     }
 
-    private static JournalState legacy(CoordinatorState state, LegacyState legacy) {
-        return new JournalState(state, FeatureLevel.INITIAL, 0, Optional.of(legacy));
-    }
-
-    /** The record that raises the feature level, to at least {@link FeatureLevel#OUTCOMES}. */
+    /** The record that raises the feature level. */
     public static byte[] activation(int level) {
         return OutcomeRecord.newBuilder()
                 .setFormat(level)
@@ -86,7 +78,7 @@ public final class JournalState {
     /** The entry that led to a record of any format, if the record names one. */
     public static Optional<Entry> cause(byte[] bytes) {
         OutcomeRecord record = parse(bytes);
-        return record.getFormat() < FeatureLevel.OUTCOMES ? Optional.of(EntryCodec.decode(bytes)) : cause(record);
+        return record.getFormat() <= FeatureLevel.INITIAL ? Optional.of(EntryCodec.decode(bytes)) : cause(record);
     }
 
     private static Optional<Entry> cause(OutcomeRecord record) {
@@ -104,43 +96,18 @@ public final class JournalState {
 
     /** A snapshot that every member can read. */
     public byte[] snapshot() {
-        return legacy.map(LegacyState::snapshot).orElseGet(() -> SnapshotCodec.encode(state, featureLevel, head));
+        return SnapshotCodec.encode(state, featureLevel, head);
     }
 
     public Decision decide(Entry entry, BiFunction<CoordinatorState, Entry, Outcome> stateMachine) {
-        if (entry instanceof Entry.NodesRecorded e && e.restored() && featureLevel < FeatureLevel.DATA_RECORD) {
-            return needs(FeatureLevel.DATA_RECORD);
-        }
-        if (entry instanceof Entry.PlanMade e
-                && featureLevel < FeatureLevel.ROLLBACK_BY_HOP
-                && e.plan().hops().stream().anyMatch(hop -> hop.rollbackPath().endsAtDrain())) {
-            return needs(FeatureLevel.ROLLBACK_BY_HOP);
-        }
-        if (entry instanceof Entry.ReleaseWithdrawn e
-                && featureLevel < FeatureLevel.RELEASE_RECORDS
-                && legacy.isEmpty()
-                && state.release(e.product(), e.version()).isEmpty()) {
-            return needs(FeatureLevel.RELEASE_RECORDS);
-        }
-        boolean overtakes = entry instanceof Entry.RolloutStarted e
-                && Optional.ofNullable(state.plans().get(e.planId()))
-                        .flatMap(plan -> UrgentWork.overtaken(state, plan))
-                        .isPresent();
-        if (overtakes && featureLevel < FeatureLevel.URGENT_WORK) {
-            return needs(FeatureLevel.URGENT_WORK);
-        }
-        if (legacy.isPresent()) {
-            return decideLegacy(entry);
+        if (featureLevel < FeatureLevel.PREVIOUS) {
+            throw new IllegalStateException("nothing can be decided at feature level " + featureLevel);
         }
         Outcome outcome = stateMachine.apply(state, entry);
         if (!(outcome instanceof Outcome.Accepted accepted)) {
             return new Decision(ByteString.EMPTY, outcome, this);
         }
-        CoordinatorState after = storable(accepted.state());
-        if (featureLevel < FeatureLevel.RELEASE_RECORDS
-                && !after.registry().releases().equals(ReleaseRecords.NONE)) {
-            after = after.with(after.registry().withReleases(ReleaseRecords.NONE));
-        }
+        CoordinatorState after = accepted.state();
         OutcomeRecord.Builder record = OutcomeRecord.newBuilder()
                 .setFormat(featureLevel)
                 .setBase(head)
@@ -154,14 +121,6 @@ public final class JournalState {
         JournalState next = changed(record.getChange(), bytes);
         assert next.state.equals(after) : "the record loses part of the outcome of " + entry;
         return new Decision(ByteString.copyFrom(bytes), new Outcome.Accepted(next.state, accepted.subject()), next);
-    }
-
-    /** An older coordinator would lose the data records, so below their level they are derived from the history instead. */
-    private CoordinatorState storable(CoordinatorState decided) {
-        ClusterFacts facts = decided.clusterFacts();
-        return featureLevel >= FeatureLevel.DATA_RECORD || facts.data().isEmpty()
-                ? decided
-                : decided.withClusterFacts(new ClusterFacts(facts.leftOver(), facts.recorded()));
     }
 
     public Decision rejected(RefusalCode code, String reason) {
@@ -186,54 +145,6 @@ public final class JournalState {
                 || entry instanceof Entry.NotesImported;
     }
 
-    private Decision decideLegacy(Entry entry) {
-        Optional<byte[]> bytes = legacyRecord(entry);
-        return bytes.isEmpty() ? needs(FeatureLevel.OUTCOMES) : translate(bytes.get());
-    }
-
-    private Decision needs(int level) {
-        return rejected(
-                RefusalCode.FEATURE_LEVEL,
-                "this request needs feature level " + level + ", and the coordinators are at level " + featureLevel
-                        + "; upgrade and start every coordinator, or remove those that are gone ('rota coordinators list')");
-    }
-
-    /** The entry in an older format; empty if that cannot express it. */
-    private Optional<byte[]> legacyRecord(Entry entry) {
-        byte[] bytes;
-        try {
-            bytes = EntryCodec.encode(entry);
-        } catch (IllegalArgumentException unknownPhaseOrEvent) {
-            return Optional.empty();
-        }
-        boolean tooNew = entry instanceof Entry.PlanMade made
-                && (parse(bytes).getFormat() > featureLevel
-                        || made.plan().monitoringPolicy().metrics().isPresent());
-        return tooNew || !effective(EntryCodec.decode(bytes)).equals(effective(entry))
-                ? Optional.empty()
-                : Optional.of(bytes);
-    }
-
-    /** An entry without the options that were only input to the planner: the older formats may drop those. */
-    private static EntryRecord effective(Entry entry) {
-        EntryRecord record = EntryCodec.record(entry);
-        return record.hasPlanMade()
-                ? record.toBuilder()
-                        .setPlanMade(record.getPlanMade().toBuilder().clearRequested())
-                        .build()
-                : record;
-    }
-
-    private Decision translate(byte[] entry) {
-        LegacyState.Decision decision = legacy.orElseThrow().apply(entry);
-        if (decision instanceof LegacyState.Accepted a) {
-            JournalState next = legacy(StateChangeCodec.apply(state, a.change()), a.state());
-            return new Decision(ByteString.copyFrom(entry), new Outcome.Accepted(next.state, a.subject()), next);
-        }
-        LegacyState.Rejected r = (LegacyState.Rejected) decision;
-        return rejected(RefusalCode.of(r.code()).orElse(RefusalCode.JOURNAL), r.reason());
-    }
-
     /**
      * Applies a committed record.
      *
@@ -241,14 +152,10 @@ public final class JournalState {
      */
     public Applied apply(byte[] bytes) {
         OutcomeRecord record = parse(bytes);
-        if (record.getFormat() < FeatureLevel.OUTCOMES) {
-            if (legacy.isEmpty()) {
-                return skipped("it was decided before feature level " + featureLevel + " was committed");
-            }
-            Decision decision = translate(bytes);
-            return decision.outcome() instanceof Outcome.Rejected r
-                    ? skipped("it was refused when it was written: " + r.reason())
-                    : new Applied(decision.next(), Optional.of(EntryCodec.decode(bytes)), Optional.empty());
+        if (record.getFormat() <= FeatureLevel.INITIAL) {
+            return featureLevel == FeatureLevel.INITIAL
+                    ? imported(bytes)
+                    : skipped("it was decided before feature level " + featureLevel + " was committed");
         }
         return switch (record.getBodyCase()) {
             case ACTIVATION ->
@@ -269,6 +176,16 @@ public final class JournalState {
             }
             case BODY_NOT_SET -> throw new IllegalArgumentException("it has no body that this version knows");
         };
+    }
+
+    private Applied imported(byte[] entry) {
+        LegacyState.Decision decision = legacy.orElseGet(LegacyState::empty).apply(entry);
+        if (decision instanceof LegacyState.Accepted accepted) {
+            JournalState next = new JournalState(
+                    StateChangeCodec.apply(state, accepted.change()), featureLevel, 0, Optional.of(accepted.state()));
+            return new Applied(next, Optional.of(EntryCodec.decode(entry)), Optional.empty());
+        }
+        return skipped("it was refused when it was written: " + ((LegacyState.Rejected) decision).reason());
     }
 
     private JournalState changed(StateChangeRecord change, byte[] bytes) {

@@ -86,7 +86,7 @@ final class StateCodec {
             part().addLeftOver(left).build().writeTo(out);
         }
         SortedMap<String, RecordedNode> recorded = s.clusterFacts().recorded();
-        StateRecord.Builder nodes = format < FeatureLevel.OUTCOMES
+        StateRecord.Builder nodes = format <= FeatureLevel.INITIAL
                 ? part().addAllRecorded(RecordedNodeCodec.encode(recorded).getNodesList())
                 : part().addAllRecordedGroups(RecordedNodeCodec.groups(recorded));
         nodes.addAllData(ClusterDataCodec.encode(s.clusterFacts().data()))

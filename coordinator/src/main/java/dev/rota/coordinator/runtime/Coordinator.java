@@ -1,7 +1,6 @@
 package dev.rota.coordinator.runtime;
 
 import dev.rota.contract.Recipes;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -268,7 +267,7 @@ public final class Coordinator implements AutoCloseable {
         this.agents = nodes::of;
         AgentRoster roster = new AgentRoster(config, links, nodes::forget, post);
         replica.observe(roster::committed);
-        this.nodeChanges = new NodeChanges(state, config, proposer, replica::featureLevel, nodes::instance, clock);
+        this.nodeChanges = new NodeChanges(state, config, proposer, nodes::instance, clock);
         ClusterRecipes revisions = new ClusterRecipes(
                 config::recipes, agents::node, cluster -> config.checks(cluster).quorum());
         this.revisions = revisions;
@@ -286,7 +285,7 @@ public final class Coordinator implements AutoCloseable {
                         .orElse(""),
                 config::inventory,
                 node -> ConfigurationHistory.verifiedRollout(committed.get(), node));
-        this.data = new DataMonitor(state, config, revisions, agents, proposer, replica::featureLevel, clock);
+        this.data = new DataMonitor(state, config, revisions, agents, proposer, clock);
         ClusterObserver observer = new ClusterObserver(config, looks, checks, post, data);
         this.observer = observer;
         ticks.subscribe(() -> data.check(observer));
@@ -355,8 +354,7 @@ public final class Coordinator implements AutoCloseable {
                 new PlanRequirements(state, config, agents, preconditions, forecasts, policies),
                 surveys,
                 rechecks,
-                this::calendarFor,
-                replica::featureLevel);
+                this::calendarFor);
         this.admissions = new AdmissionScheduler(state, proposer, clock, clocks, loop, changes::propose, admission);
         proposer.guard(admission);
         surveyed.subscribe(admissions::read);
@@ -421,6 +419,9 @@ public final class Coordinator implements AutoCloseable {
         journal.start(replica);
         notifications.replayed();
         post(duties::leadershipChanged);
+        if (!replica.writable().isDone()) {
+            var unused = replica.writable().thenRun(() -> post(duties::leadershipChanged));
+        }
         Runnable tick = () -> {
             clocks.verdict();
             duties.tick();
@@ -464,8 +465,7 @@ public final class Coordinator implements AutoCloseable {
                 },
                 clock,
                 notes,
-                planning,
-                members::featureLevel);
+                planning);
     }
 
     public SelfUpgradePlans newSelfUpgrades() {
@@ -530,8 +530,7 @@ public final class Coordinator implements AutoCloseable {
 
     /** Builds the command that accepts drift. */
     public DriftAcceptance newAcceptance() {
-        return new DriftAcceptance(
-                state, config, agents, proposer, observer, preconditions, replica::featureLevel, clock);
+        return new DriftAcceptance(state, config, agents, proposer, observer, preconditions, clock);
     }
 
     /** Builds the command that records manual repairs. */
@@ -800,13 +799,10 @@ public final class Coordinator implements AutoCloseable {
     }
 
     private Outcome decide(BiFunction<CoordinatorState, Entry, Outcome> ledger, CoordinatorState s, Entry entry) {
-        return replica.featureLevel() < FeatureLevel.HOP_FAILURES
-                ? ledger.apply(s, entry)
-                : new EvidenceLedger(
-                                ledger,
-                                (all, r) -> new MissedHazards(
-                                                config.recipes().find(r.plan().product()), all)
-                                        .ban(r))
-                        .apply(s, entry);
+        return new EvidenceLedger(
+                        ledger,
+                        (all, r) ->
+                                new MissedHazards(config.recipes().find(r.plan().product()), all).ban(r))
+                .apply(s, entry);
     }
 }

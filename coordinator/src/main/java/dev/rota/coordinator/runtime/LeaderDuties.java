@@ -80,10 +80,14 @@ final class LeaderDuties implements Proposer.Listener {
             silentAgents.sleep();
             return;
         }
+        replica.raiseFeatureLevel(members);
+        if (!replica.writable().isDone()) {
+            // This method is called again when it is.
+            return;
+        }
         dispatcher.lead(term);
         // First, so that no step result starts a turn that the calendar no longer allows.
         admissions.read();
-        replica.raiseFeatureLevel(members);
         proposer.after(
                 proposer.runNow(this::declareConfiguration),
                 () -> {
@@ -117,6 +121,10 @@ final class LeaderDuties implements Proposer.Listener {
 
     void tick() {
         if (!replica.leader()) {
+            return;
+        }
+        if (!replica.writable().isDone()) {
+            replica.raiseFeatureLevel(members);
             return;
         }
         Instant now = clock.now();
@@ -181,7 +189,7 @@ final class LeaderDuties implements Proposer.Listener {
     }
 
     void reconcileAll() {
-        if (replica.leader()) {
+        if (replica.leader() && replica.writable().isDone()) {
             active(this::reconcile);
         }
     }

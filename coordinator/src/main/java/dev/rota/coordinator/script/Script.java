@@ -96,17 +96,6 @@ public record Script(
         return Stream.concat(steps.stream(), finallySteps.stream()).toList();
     }
 
-    /** Whether it uses what only journal format 10 can store. */
-    public boolean usesCommands() {
-        boolean inOperation = steps.stream()
-                .flatMap(step -> step.operation().stream())
-                .anyMatch(o -> o.toLatest() || !o.request().options().commands().isEmpty());
-        return repeats
-                || !finallySteps.isEmpty()
-                || inOperation
-                || steps.stream().anyMatch(step -> step.command().isPresent());
-    }
-
     /** The clusters it works on. */
     public SortedSet<String> clusters() {
         SortedSet<String> clusters = new TreeSet<>();

@@ -104,7 +104,6 @@ public final class PlanService {
 
                     PlanDefaults inherited = InheritedDefaults.of(q, config.defaults(q.getCluster()));
                     PlanRequest request = PlanRequests.read(q, inherited);
-                    gate.requireFeatureLevel(request.options());
                     DefaultsPlanner planner = new DefaultsPlanner(operations, inherited);
                     CompletableFuture<Plan> planned = q.getAfterAbort()
                             ? planner.planAfterAbort(q.getRequestId(), request, by)

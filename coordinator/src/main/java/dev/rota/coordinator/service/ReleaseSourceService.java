@@ -2,7 +2,6 @@ package dev.rota.coordinator.service;
 
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
@@ -47,7 +46,6 @@ public final class ReleaseSourceService {
     public CompletableFuture<ReleaseChecks> check(Identity caller, CheckReleasesRequest q) {
         return gate.call(caller, Role.OPERATOR, rights -> rights.clusterIfNamed(q.getCluster()), by -> {
             gate.requireLeader();
-            members.requireLevel(FeatureLevel.RELEASE_CHECKS, "checking for releases");
             List<Inventory.Cluster> clusters = q.getCluster().isEmpty()
                     ? gate.rights(caller).clusters().stream()
                             .filter(c -> !c.recipe().equals(Recipes.SYSTEM))

@@ -1,8 +1,6 @@
 package dev.rota.coordinator.service;
 
-import dev.rota.coordinator.codec.FeatureLevel;
-import dev.rota.coordinator.domain.plan.NodeSelection;
-import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Futures;
@@ -80,21 +78,12 @@ public final class RequestGate {
     public void requireLevel(int level, String feature) throws Refusal {
         if (members.featureLevel() < level) {
             requireLeader();
-            members.requireLevel(level, feature);
-        }
-    }
-
-    /** Refuses options that the journal formats before {@link FeatureLevel#OUTCOMES} would drop. */
-    void requireFeatureLevel(RolloutOptions options) throws Refusal {
-        if (!options.selection().equals(NodeSelection.ALL) || options.deferFinalize()) {
-            requireLevel(FeatureLevel.OUTCOMES, "each of --nodes, --exclude and --defer-finalize");
-        }
-        if (options.watchDrained()) {
-            requireLevel(
-                    FeatureLevel.EARLY_RETURN, "--watch-drained, which is what every full stop does below that level,");
-        }
-        if (!options.commands().isEmpty()) {
-            requireLevel(FeatureLevel.COMMANDS, "each of --before-turn, --while-stopped and --after-turn");
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.FEATURE_LEVEL,
+                    feature + " needs feature level " + level + ", and the coordinators are at level "
+                            + members.featureLevel()
+                            + "; upgrade and start every coordinator, or remove those that are gone ('rota coordinators list')");
         }
     }
 

@@ -3,8 +3,6 @@ package dev.rota.coordinator.service;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.ScriptCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -21,7 +19,6 @@ import dev.rota.coordinator.runtime.script.StandingScripts;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
-import dev.rota.coordinator.script.Task;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.ScriptRequests;
@@ -121,17 +118,6 @@ public final class ScriptService {
                     caller,
                     rights -> rights.script(written.script(), written.problems().isEmpty()));
             ScriptRequests read = written.withDefaults(cluster -> config.defaults(cluster));
-            for (Script.Step step : read.steps().values()) {
-                if (step.task() instanceof Task.Operation o) {
-                    gate.requireFeatureLevel(o.request().options());
-                    if (o.kind() == OperationKind.RECONFIGURE) {
-                        gate.requireLevel(FeatureLevel.RECONFIGURATION, "a reconfiguration");
-                    }
-                }
-            }
-            if (read.script().usesCommands()) {
-                gate.requireLevel(FeatureLevel.COMMANDS, "a script with commands, 'finally', 'repeat' or 'to: latest'");
-            }
             // The digest covers the script as written, so that a change of the defaults does not make it another
             // script.
             String digest = ScriptCodec.address(written.script()).digest();

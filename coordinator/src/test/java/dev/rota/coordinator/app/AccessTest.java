@@ -114,7 +114,7 @@ class AccessTest {
                         .allMatch(name -> Files.exists(directory.resolve(name + "/ca/ca-key.pem"))));
         await().atMost(PATIENCE)
                 .ignoreExceptions()
-                .until(() -> coordinators().getFeatureLevel() >= FeatureLevel.OUTCOMES);
+                .until(() -> coordinators().getFeatureLevel() >= FeatureLevel.PREVIOUS);
     }
 
     @AfterAll

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.security.Authority;
 import dev.rota.coordinator.security.Role;
@@ -252,7 +253,7 @@ class InventoryFailoverTest {
         assertThat(operator(coordinator).holdAll(request).hasStandstill()).isTrue();
     }
 
-    /** Waits for a leader at feature level 7. */
+    /** Waits for a leader that has committed a feature level. */
     private String leader() {
         return await().atMost(PATIENCE)
                 .until(() -> running.keySet().stream().filter(this::leads).findFirst(), Optional::isPresent)
@@ -262,7 +263,9 @@ class InventoryFailoverTest {
     private boolean leads(String name) {
         try {
             CoordinatorList list = operator(name).listCoordinators(ListCoordinatorsRequest.getDefaultInstance());
-            return list.getLeaderName().equals(name) && !list.getMayBeOld() && list.getFeatureLevel() >= 7;
+            return list.getLeaderName().equals(name)
+                    && !list.getMayBeOld()
+                    && list.getFeatureLevel() >= FeatureLevel.PREVIOUS;
         } catch (StatusRuntimeException follower) {
             return false;
         }

@@ -19,7 +19,7 @@ public final class AlteredEngine extends ClassLoader {
         return call("replay", records);
     }
 
-    /** The snapshot that the altered coordinator has after deciding entries of formats 1 to 6 again. */
+    /** The snapshot that the altered coordinator has after deciding entries again. */
     public static byte[] decideAgain(List<byte[]> entries) throws ReflectiveOperationException {
         return call("decideAgain", entries);
     }

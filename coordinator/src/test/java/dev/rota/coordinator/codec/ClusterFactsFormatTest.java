@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
-import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.RandomRun;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.ledger.ClusterFacts;
@@ -48,27 +47,13 @@ class ClusterFactsFormatTest {
         assertThat(content(state())).isEqualTo(golden);
     }
 
-    /** What nodes run is recorded anew by a coordinator that has lost it; what was left over is not. */
-    @Test
-    void onlyWhatWasLeftOverNeedsAReaderThatKnowsIt() {
-        CoordinatorState recorded =
-                CoordinatorState.empty().withClusterFacts(new ClusterFacts(new TreeMap<>(), RecordedNodes.samples()));
-        assertThat(RecordedHistory.legacyFormat(recorded)).isEqualTo(1);
-        assertThat(RecordedHistory.legacyFormat(state())).isEqualTo(2);
-        Drive drained =
-                Drive.of(Situation.of("shop", "23.01", "23.04", "n1", "n2")).untilWorking("n1", Phase.DRAIN);
-        assertThat(RecordedHistory.legacyFormat(drained.state())).isEqualTo(2);
-    }
-
     @Test
     void whatIsToBeRolledBackIsReadBackAsItWas() {
         Situation desk = Situation.of("desk", "1.0", "1.1", "n1", "n2", "n3").recipeText(Situation::undone);
         for (long seed = 1; seed <= SEEDS; seed++) {
             RandomRun.run(desk, seed, state -> {
-                byte[] bytes = RecordedHistory.legacySnapshot(state);
-                ClusterFacts facts = state.clusterFacts();
-                assertThat(SnapshotCodec.decode(bytes))
-                        .isEqualTo(state.withClusterFacts(new ClusterFacts(facts.leftOver(), facts.recorded())));
+                byte[] bytes = RecordedHistory.snapshot(state);
+                assertThat(SnapshotCodec.decode(bytes)).isEqualTo(state);
             });
         }
     }

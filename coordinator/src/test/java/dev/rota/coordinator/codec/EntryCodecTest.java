@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.codec.domain.CalendarCodecTest;
 import dev.rota.coordinator.domain.StepKey;
@@ -34,7 +33,6 @@ import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Scripts;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Vault;
-import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanResult;
@@ -289,7 +287,7 @@ class EntryCodecTest {
     @Test
     void everyEntryIsReadBackAsItWasWritten() {
         samples()
-                .forEach((name, entry) -> assertThat(EntryCodec.decode(EntryCodec.encode(entry)))
+                .forEach((name, entry) -> assertThat(EntryCodec.decode(RecordedHistory.encode(entry)))
                         .as(name)
                         .isEqualTo(entry));
     }
@@ -313,7 +311,7 @@ class EntryCodecTest {
     }
 
     @Test
-    void aStandingScriptIsStoredOnlyFromLevelTen() {
+    void aStandingScriptIsReadBack() {
         var standing = new StandingScript(
                 Scripts.script("sunday", Scripts.announce("hello")),
                 "ann",
@@ -327,62 +325,30 @@ class EntryCodecTest {
 
         assertThat(EntryCodec.decode(EntryCodec.record(added))).isEqualTo(added);
         assertThat(EntryCodec.decode(EntryCodec.record(removed))).isEqualTo(removed);
-        assertThat(JournalState.empty()
-                        .decide(added, CoordinatorStateMachine::apply)
-                        .outcome())
-                .isInstanceOfSatisfying(
-                        CoordinatorStateMachine.Outcome.Rejected.class,
-                        r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
     }
 
     @Test
-    void anAdoptedRecipeIsStoredOnlyFromLevelSeven() {
+    void anAdoptedRecipeIsReadBack() {
         Entry adopted = new Entry.RolloutChanged(
                 "q", "r1", 3, new Event.RecipeAdopted(Vault.of(3).plan(), "ann", "fixed", Situation.T0));
 
         assertThat(EntryCodec.decode(EntryCodec.record(adopted))).isEqualTo(adopted);
-        assertThat(JournalState.empty()
-                        .decide(adopted, CoordinatorStateMachine::apply)
-                        .outcome())
-                .isInstanceOfSatisfying(
-                        CoordinatorStateMachine.Outcome.Rejected.class,
-                        r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
-    }
-
-    @Test
-    void aManualRestoreIsRefusedWhileTheDataRecordIsNotStored() {
-        Entry restored =
-                new Entry.NodesRecorded(JournalState.empty().state().inventory(), new TreeMap<>(), true, Map.of());
-
-        assertThat(JournalState.empty()
-                        .decide(restored, CoordinatorStateMachine::apply)
-                        .outcome())
-                .isInstanceOfSatisfying(
-                        CoordinatorStateMachine.Outcome.Rejected.class,
-                        r -> assertThat(r.reason()).contains("needs feature level 8"));
     }
 
     /** These bytes are in journals already: a later version adds a file of its own and must still read this one. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 6})
-    void eachFormatIsWrittenAndReadAsEver(int format) throws IOException {
+    void eachFormatIsReadAsEver(int format) throws IOException {
         Map<String, Entry> values = new LinkedHashMap<>();
         for (Map.Entry<String, byte[]> e : golden(format).entrySet()) {
             Entry entry = EntryCodec.decode(e.getValue());
-            assertThat(EntryCodec.encode(entry)).as(e.getKey()).isEqualTo(e.getValue());
             values.put(e.getKey(), entry);
         }
         GoldenBytes.means("journal/format-" + format + "-values.txt", values);
     }
 
     private static Map<String, byte[]> golden(int format) throws IOException {
-        Map<String, byte[]> all = new LinkedHashMap<>();
-        samples().forEach((name, entry) -> {
-            if (JournalState.parse(EntryCodec.encode(entry)).getFormat() == format) {
-                all.put(name, EntryCodec.encode(entry));
-            }
-        });
-        return GoldenBytes.with("journal/format-" + format + ".txt", all);
+        return GoldenBytes.with("journal/format-" + format + ".txt", Map.of());
     }
 
     @ParameterizedTest
@@ -411,7 +377,7 @@ class EntryCodecTest {
     @Test
     void damagedBytesAreRefusedAndNothingElseIsThrown() {
         for (Entry entry : samples().values()) {
-            byte[] bytes = EntryCodec.encode(entry);
+            byte[] bytes = RecordedHistory.encode(entry);
             for (int i = 0; i < bytes.length; i += 3) {
                 byte[] flipped = bytes.clone();
                 flipped[i] ^= 0x15;

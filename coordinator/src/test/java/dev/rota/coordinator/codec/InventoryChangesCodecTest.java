@@ -21,7 +21,7 @@ class InventoryChangesCodecTest {
     void aSnapshotKeepsEveryChange() {
         CoordinatorState state = CoordinatorState.empty().with(Registry.EMPTY.withInventory(CHANGES));
 
-        byte[] snapshot = SnapshotCodec.encode(state, FeatureLevel.OUTCOMES, 1);
+        byte[] snapshot = SnapshotCodec.encode(state, FeatureLevel.PREVIOUS, 1);
 
         assertThat(SnapshotCodec.decode(snapshot).registry().inventory()).isEqualTo(CHANGES);
     }

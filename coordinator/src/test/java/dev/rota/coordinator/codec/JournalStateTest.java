@@ -49,41 +49,7 @@ class JournalStateTest {
     }
 
     @Test
-    void belowTheLevelTheReleasedEngineDecidesInItsOwnFormats() {
-        EntryCodecTest.samples().forEach((name, entry) -> {
-            JournalState.Decision decision = initial.decide(entry, (s, e) -> {
-                throw new AssertionError("the live engine decides " + name);
-            });
-            boolean refusedForLevel = decision.outcome() instanceof CoordinatorStateMachine.Outcome.Rejected r
-                    && r.reason().contains("needs feature level 7");
-            int format = JournalState.parse(EntryCodec.encode(entry)).getFormat();
-
-            assertThat(refusedForLevel)
-                    .as(name)
-                    .isEqualTo(format > FeatureLevel.INITIAL && entry instanceof Entry.PlanMade);
-            assertThat(SnapshotCodec.parse(decision.next().snapshot()).getFormat())
-                    .as(name)
-                    .isLessThanOrEqualTo(FeatureLevel.INITIAL);
-        });
-    }
-
-    @Test
-    void aRollbackThatEndsAtTheLastDrainNeedsItsLevel() {
-        Plan plan = Situation.of("vault", "1.0", "1.1", "n1", "n2", "n3")
-                .recipeText(t -> t.replace("downgrade: true", "downgrade: {update: true, upgrade: until-last-drain}"))
-                .plan();
-        Entry made = new Entry.PlanMade("q", plan);
-
-        assertThat(initial.decide(made, CoordinatorStateMachine::apply).outcome())
-                .asString()
-                .contains("needs feature level 8");
-        assertThat(raised.decide(made, CoordinatorStateMachine::apply).outcome())
-                .asString()
-                .doesNotContain("needs feature level");
-    }
-
-    @Test
-    void metricGatesAreRefusedBelowTheLevelAndSurviveRecordsAndSnapshotsAtIt() {
+    void metricGatesSurviveRecordsAndSnapshots() {
         Situation shop = Situation.of("shop", "23.01", "23.04", "n1", "n2");
         MetricGate bounded = new MetricGate(
                 "all",
@@ -98,14 +64,18 @@ class JournalStateTest {
         Plan plan = Watched.with(shop.plan(), MonitoringPolicy.none().withMetrics(Optional.of(policy)));
         Drive held = Drive.of(shop, plan).untilObserving("n2").measure("n2", query -> MetricResult.of(Map.of("", 2.0)));
 
-        assertThat(initial.decide(new Entry.PlanMade("q", plan), CoordinatorStateMachine::apply)
-                        .outcome())
-                .isInstanceOfSatisfying(
-                        CoordinatorStateMachine.Outcome.Rejected.class,
-                        r -> assertThat(r.reason()).contains("needs feature level 7"));
         JournalState replayed = RecordedHistory.replay(RecordedHistory.of(held.entries()));
         assertThat(replayed.state()).isEqualTo(held.state());
         assertThat(JournalState.restore(replayed.snapshot()).state()).isEqualTo(held.state());
+    }
+
+    @Test
+    void nothingIsDecidedBelowTheLevelOfThePreviousRelease() {
+        JournalState older = initial.apply(JournalState.activation(FeatureLevel.PREVIOUS - 1))
+                .next();
+
+        assertThatThrownBy(() -> record(initial, C1)).isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() -> record(older, C1)).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
@@ -121,8 +91,10 @@ class JournalStateTest {
     void recordsThatLostARaceAreSkippedWithAReason() {
         JournalState current = raised.apply(record(raised, C1)).next();
 
-        for (byte[] late :
-                List.of(record(initial, C2), record(raised, C2), JournalState.activation(FeatureLevel.SUPPORTED))) {
+        for (byte[] late : List.of(
+                EntryCodec.record(C2).toBuilder().setFormat(1).build().toByteArray(),
+                record(raised, C2),
+                JournalState.activation(FeatureLevel.SUPPORTED))) {
             assertThat(current.apply(late).next()).isSameAs(current);
             assertThat(current.apply(late).skipped()).isPresent();
         }
@@ -131,7 +103,7 @@ class JournalStateTest {
     @Test
     void aRecordAboveTheLevelIsAnError() {
         assertThatThrownBy(() -> initial.apply(record(raised, C1)))
-                .hasMessage("it has format " + FeatureLevel.SUPPORTED + " at feature level 5");
+                .hasMessage("it has format " + FeatureLevel.SUPPORTED + " at feature level 6");
         assertThatThrownBy(() -> raised.apply(
                         OutcomeRecord.newBuilder().setFormat(12).build().toByteArray()))
                 .hasMessage("journal entry of format 12, this version reads up to 11");

@@ -49,8 +49,15 @@ public final class RecordedHistory {
 
     /** A snapshot as coordinators write it before the feature level is raised. */
     static byte[] legacySnapshot(CoordinatorState state) {
-        return JournalState.restore(SnapshotCodec.encode(state, FeatureLevel.INITIAL, 0))
-                .snapshot();
+        return SnapshotCodec.encode(state, FeatureLevel.INITIAL, 0);
+    }
+
+    /** An entry as the cause of a record holds it. */
+    public static byte[] encode(Entry entry) {
+        return EntryCodec.record(entry).toBuilder()
+                .setFormat(FeatureLevel.SUPPORTED)
+                .build()
+                .toByteArray();
     }
 
     static byte[] content(byte[] snapshot) throws IOException {
@@ -58,9 +65,5 @@ public final class RecordedHistory {
                 SnapshotCodec.parse(snapshot).getContent().newInput())) {
             return in.readAllBytes();
         }
-    }
-
-    static int legacyFormat(CoordinatorState state) {
-        return SnapshotCodec.parse(legacySnapshot(state)).getFormat();
     }
 }

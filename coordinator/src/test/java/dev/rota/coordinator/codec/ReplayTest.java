@@ -10,7 +10,6 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
-import dev.rota.wire.journal.v1.StateRecord;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -42,7 +41,7 @@ class ReplayTest {
     @Test
     void alteredConstantsChangeDecisionsButNotHistory() throws ReflectiveOperationException {
         Drive d = retriedUpgrade();
-        List<byte[]> inputs = d.entries().stream().map(EntryCodec::encode).toList();
+        List<byte[]> inputs = d.entries().stream().map(RecordedHistory::encode).toList();
 
         assertThat(SnapshotCodec.decode(AlteredEngine.decideAgain(inputs)).inOrder())
                 .singleElement()
@@ -81,12 +80,10 @@ class ReplayTest {
         JournalState replayed = throughSnapshot(records);
 
         assertThat(replayed.state()).isEqualTo(released);
-        byte[] written = RecordedHistory.content(replayed.snapshot());
-        StateRecord.Builder asReleased = StateRecord.newBuilder().mergeFrom(written);
-        if (clearMigratedSql(asReleased)) {
-            assertThat(asReleased.build()).isEqualTo(StateRecord.parseFrom(RecordedHistory.content(snapshot)));
-        } else {
-            assertThat(written).isEqualTo(RecordedHistory.content(snapshot));
+        assertThat(JournalState.restore(replayed.snapshot()).state()).isEqualTo(released);
+        if (replayed.featureLevel() == FeatureLevel.PREVIOUS) {
+            // The previous release reads the snapshots that this one writes beside it.
+            assertThat(RecordedHistory.content(replayed.snapshot())).isEqualTo(RecordedHistory.content(snapshot));
         }
         assertThat(JournalState.restore(replayed.apply(JournalState.activation(FeatureLevel.SUPPORTED))
                                 .next()
@@ -94,20 +91,6 @@ class ReplayTest {
                         .state())
                 .isEqualTo(released);
         assertThat(SnapshotCodec.decode(AlteredEngine.replay(records))).isEqualTo(released);
-    }
-
-    /** Removes the only field that reading a released state adds, and tells whether there was one. */
-    private static boolean clearMigratedSql(StateRecord.Builder state) {
-        boolean found = false;
-        for (var plan : state.getPlansBuilderList()) {
-            if (plan.hasEvidence()) {
-                for (var step : plan.getEvidenceBuilder().getManualBuilderList()) {
-                    found |= step.hasSql();
-                    step.clearSql();
-                }
-            }
-        }
-        return found;
     }
 
     /** The files were written once. Later versions must read them, and may decide the same entries differently. */

@@ -8,51 +8,35 @@ import dev.rota.wire.journal.v1.SnapshotRecord;
 import dev.rota.wire.journal.v1.StateRecord;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.zip.DeflaterOutputStream;
-import java.util.zip.InflaterInputStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Snapshots as this version and those before wrote them. */
+/** Snapshots as earlier releases wrote them. */
 class SnapshotFormatTest {
     private static final String SNAPSHOT = "snapshot";
     private static final String CONTENT = "content";
 
     private static Map<String, byte[]> golden(int format) throws IOException {
-        Map<String, byte[]> samples = new LinkedHashMap<>();
-        samples.put(SNAPSHOT, RecordedHistory.legacySnapshot(States.full()));
-        samples.put(CONTENT, content(States.full()));
-        return GoldenBytes.with(
-                "snapshot/format-" + format + ".txt",
-                RecordedHistory.legacyFormat(States.full()) == format ? samples : Map.of());
+        return GoldenBytes.with("snapshot/format-" + format + ".txt", Map.of());
     }
 
     private static byte[] golden(int format, String name) throws IOException {
         return Objects.requireNonNull(golden(format).get(name));
     }
 
-    private static byte[] content(CoordinatorState state) throws IOException {
-        return RecordedHistory.content(RecordedHistory.legacySnapshot(state));
-    }
-
-    /** Not the compressed bytes: another Java may compress the same content otherwise. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5})
-    void eachFormatIsWrittenAndReadAsEver(int format) throws IOException {
+    void eachFormatIsReadAsEver(int format) throws IOException {
         CoordinatorState state = SnapshotCodec.decode(golden(format, SNAPSHOT));
 
         GoldenBytes.means("snapshot/format-" + format + "-values.txt", Map.of("state", state));
-        assertThat(content(state)).isEqualTo(golden(format, CONTENT));
-        SnapshotRecord written = SnapshotRecord.parseFrom(RecordedHistory.legacySnapshot(state));
-        assertThat(written.getFormat()).isEqualTo(format);
-        assertThat(written.getContentBytes()).isEqualTo(golden(format, CONTENT).length);
-        try (InflaterInputStream content =
-                new InflaterInputStream(written.getContent().newInput())) {
-            assertThat(content.readAllBytes()).isEqualTo(golden(format, CONTENT));
-        }
+        assertThat(JournalState.restore(
+                                JournalState.restore(golden(format, SNAPSHOT)).snapshot())
+                        .state())
+                .isEqualTo(state);
     }
 
     @ParameterizedTest

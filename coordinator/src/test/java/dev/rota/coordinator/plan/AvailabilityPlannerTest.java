@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Survey;
@@ -13,8 +12,6 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Vault;
-import dev.rota.coordinator.ledger.CoordinatorStateMachine;
-import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.plan.maintenance.RestartPlanner;
 import java.util.List;
 import java.util.Map;
@@ -319,26 +316,5 @@ class AvailabilityPlannerTest {
         assertThat(titles(
                         s.ask(r -> r.with(r.options().withDeferFinalize(true))).plan()))
                 .endsWith("upgrade n3");
-    }
-
-    @Test
-    void coordinatorsBelowTheFeatureLevelRefuseWhatAnOlderOneWouldIgnore() {
-        Situation plain = Situation.of("desk", "1.0", "1.1", "n1", "n2", "n3");
-        List<Situation> situations = List.of(
-                Vault.of(3),
-                Situation.of("desk", "1.0", "1.1", "n1", "n2").recipeText(Vault::finalizing),
-                Situation.of("desk", "1.0", "1.1", "n1", "n2").recipeText(Vault::asking),
-                plain.ask(Vault.only("n1")));
-
-        assertThat(situations).allSatisfy(s -> {
-            JournalState old = JournalState.empty()
-                    .decide(new Entry.InventoryDeclared(s.inventory()), CoordinatorStateMachine::apply)
-                    .next();
-            assertThat(old.decide(new Entry.PlanMade("", s.plan()), CoordinatorStateMachine::apply)
-                            .outcome())
-                    .isInstanceOfSatisfying(
-                            CoordinatorStateMachine.Outcome.Rejected.class,
-                            r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
-        });
     }
 }

@@ -91,21 +91,6 @@ final class AdmissionTest {
     }
 
     @Test
-    void theFrozenEngineIsBlockedToo() throws Exception {
-        site.restartBesideAnOldCoordinator();
-        site.addReleases();
-        prepare(plan("full-stop"));
-        site.agents.disconnect("n3");
-        finishPreparation();
-        assertBlocked("NOT_CHECKED", "the agent of node n3 does not respond");
-
-        site.agents.connectAll(site.coordinator());
-
-        succeeds();
-        assertThat(site.coordinator().members().featureLevel()).isEqualTo(5);
-    }
-
-    @Test
     void anAbortDuringThePreparationEndsABlockedRollout() {
         prepare(plan("soft"));
         withdraw("2.0");

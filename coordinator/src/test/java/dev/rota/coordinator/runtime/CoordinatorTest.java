@@ -626,6 +626,15 @@ public final class CoordinatorTest {
         Hello hello = agents.hello();
 
         assertThat(coordinator.agentEvents().admit("n1", hello)).isEmpty();
+        assertThat(coordinator
+                        .agentEvents()
+                        .admit("n1", hello.toBuilder().setAgentVersion("1.3.0").build()))
+                .isEmpty();
+        assertThat(coordinator
+                        .agentEvents()
+                        .admit("n1", hello.toBuilder().setAgentVersion("1.2.0").build())
+                        .orElseThrow())
+                .contains("older than Rota 1.3.0", "stop all of Rota");
         assertThat(coordinator.agentEvents().admit("n9", hello).orElseThrow())
                 .contains("node 'n9' is not in any cluster");
         assertThat(coordinator

@@ -30,7 +30,7 @@ public final class FakeAgents implements AgentLinks {
     static final String DIGEST = "d".repeat(64);
 
     private final String artifact;
-    private final String recipeDigest;
+    private volatile String recipeDigest;
     private final Map<String, String> versions = new TreeMap<>();
     private final Set<String> members = new TreeSet<>();
     private final Set<String> stopped = new TreeSet<>();
@@ -80,6 +80,11 @@ public final class FakeAgents implements AgentLinks {
         artifactVersions = Set.of(versions);
     }
 
+    /** The digest that the agents report when they next connect. */
+    void recipe(String digest) {
+        recipeDigest = digest;
+    }
+
     public void connectAll(Coordinator to) {
         coordinator = to;
         for (String n : List.copyOf(versions.keySet())) {
@@ -92,7 +97,7 @@ public final class FakeAgents implements AgentLinks {
         return Hello.newBuilder()
                 .setRecipe("shop")
                 .setRecipeDigest(recipeDigest)
-                .setAgentVersion("1")
+                .setAgentVersion("1.4.0")
                 .build();
     }
 

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime;
 
+import dev.rota.coordinator.codec.FeatureLevel;
+import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.RecordedHistory;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Journal;
@@ -83,6 +85,9 @@ public final class MemoryJournal implements Journal {
 
     /** An entry that another leader has decided and committed, unless it is rejected. */
     public synchronized void receive(Entry entry) {
+        if (entries.isEmpty()) {
+            receive(JournalState.activation(FeatureLevel.SUPPORTED));
+        }
         byte[] record = RecordedHistory.next(entries, entry);
         if (record.length > 0) {
             receive(record);

@@ -31,13 +31,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Rota 1.0.0 upgrades ejabberd from 24.12 to 25.03 softly. Then the coordinator gets the current recipes, and the agents keep theirs. */
+/** An old recipe that lacks a hazard upgrades ejabberd from 24.12 to 25.03 softly. Then Rota gets the current recipes, without that one. */
 class MissedHazardTest {
-    private static final String RELEASED = "2842db10f1964315d6358dcbd56c5fd7f73b0a3145335e799a44130101c2ac72";
     private static final Recipes CURRENT = Recipes.load(null);
 
     private final Situation chat = Situation.of("ejabberd", "24.12", "25.03", "n1", "n2", "n3")
-            .recipeText(text -> Recipes.text(CURRENT.find("ejabberd", RELEASED).orElseThrow()))
+            .recipeText(text -> text.replaceAll("(?m)^  - \\{release: \"25.03\".*\n", ""))
             .note("25.03/upgrade.md", "# Upgrade to ejabberd 25.03\n\nNew options.\n")
             .ask(r -> PlanRequests.like(r).gate(Duration.ZERO, Duration.ZERO).request());
     private final Coordinator coordinator;
@@ -60,7 +59,12 @@ class MissedHazardTest {
                 },
                 ExternalMonitoring.none());
         coordinator.start();
-        agents = new FakeAgents(release.artifact().sha256(), RELEASED, coordinator, "24.12", List.of("n1", "n2", "n3"));
+        agents = new FakeAgents(
+                release.artifact().sha256(),
+                chat.inputs().recipe().digest(),
+                coordinator,
+                "24.12",
+                List.of("n1", "n2", "n3"));
         agents.artifactVersion("25.03");
         agents.survey(Observation.newBuilder()
                 .setSurveyKnown(true)
@@ -84,8 +88,10 @@ class MissedHazardTest {
         coordinator.close();
     }
 
-    private void upgradeCoordinator() {
+    private void upgradeRota() {
         coordinator.config().use(new ClusterConfig.Settings(chat.inventory(), CURRENT, ExternalMonitoring.none()));
+        agents.recipe(CURRENT.find("ejabberd").orElseThrow().digest());
+        agents.connectAll(coordinator);
     }
 
     private Plan plan(PlanRequest request) {
@@ -106,10 +112,10 @@ class MissedHazardTest {
     }
 
     @Test
-    void oldAgentsGetAFullStopWithTheirRevision() {
-        upgradeCoordinator();
+    void aNewPlanIsAFullStop() {
+        upgradeRota();
         Plan plan = plan(chat.request());
-        assertThat(plan.recipeDigest()).isEqualTo(RELEASED);
+
         assertThat(plan.mode()).isEqualTo(Mode.FULL_STOP);
         run(plan, "succeeded");
         assertThatThrownBy(() -> rollback(false)).hasMessageContaining("--accept-loss");
@@ -118,15 +124,15 @@ class MissedHazardTest {
     @Test
     void aSavedSoftPlanIsStale() {
         Plan plan = plan(chat.request());
-        upgradeCoordinator();
-        assertThatThrownBy(() -> run(plan, "succeeded")).hasMessageContainingAll("is stale", "25.03 changes the keys");
+        upgradeRota();
+        assertThatThrownBy(() -> run(plan, "succeeded")).hasMessageContaining("make a new plan");
     }
 
     @Test
     void theRollbackOfASoftRolloutRestoresTheBackupFromBeforeTheFirstNode() {
         RolloutState soft = run(plan(chat.request()), "succeeded");
         Plan saved = rollback(false);
-        upgradeCoordinator();
+        upgradeRota();
 
         var views = new LiveRolloutViews(
                 coordinator.stateReader(),
@@ -139,7 +145,7 @@ class MissedHazardTest {
                 (r, outlook) -> outlook,
                 coordinator.clock());
         assertThat(views.rollout(soft).getGoingBack()).contains("loses the data written since");
-        assertThatThrownBy(() -> run(saved, "succeeded")).hasMessageContainingAll("is stale", "25.03 changes the keys");
+        assertThatThrownBy(() -> run(saved, "succeeded")).hasMessageContaining("make a new plan");
         assertThatThrownBy(() -> rollback(false)).hasMessageContaining("--accept-loss");
         Plan plan = rollback(true);
         assertThat(plan.mode()).isEqualTo(Mode.FULL_STOP);
@@ -154,7 +160,7 @@ class MissedHazardTest {
         var first = new NodeSelection(List.of("n1"), List.of());
         run(plan(chat.request().with(chat.request().options().with(first))), "succeeded");
         run(plan(chat.mode(mode).request()), "succeeded");
-        upgradeCoordinator();
+        upgradeRota();
         assertThatThrownBy(() -> rollback(true)).hasMessageContaining("n1 already ran 25.03");
     }
 
@@ -165,7 +171,10 @@ class MissedHazardTest {
                         ? StepOutcome.STEP_OUTCOME_FAILED
                         : StepOutcome.STEP_OUTCOME_DONE);
         String id = run(plan(chat.request()), "held").id();
-        upgradeCoordinator();
+        upgradeRota();
+        coordinator.recipeAdoption().adopt("", id, "Rota was upgraded", "ann").join();
+        await().until(() ->
+                coordinator.stateReader().rollout(id).status().label().equals("held"));
         for (Control control : List.of(Control.ROLLBACK, Control.ROLLBACK_ALL)) {
             assertThatThrownBy(() -> coordinator
                             .rollouts()

@@ -12,7 +12,6 @@ import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notification.NotificationRules;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.ArtifactReplication;
-import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.runtime.approval.ApprovalCommands;
@@ -38,7 +37,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -158,17 +156,6 @@ final class RehearsalSite implements AgentLinks, AutoCloseable {
         coordinator.close();
         agents.hangUp();
         journal = new MemoryJournal(entries, journal.term() + 1);
-        coordinator = create();
-        start();
-    }
-
-    /** Starts again with an empty journal, and a second coordinator that has not confirmed the current feature level. */
-    void restartBesideAnOldCoordinator() throws JournalException {
-        coordinator.close();
-        journal = new MemoryJournal(MemoryJournal.empty(), 1);
-        journal.members(List.of(
-                new Journal.Member("c1", Journal.Role.LEADER, true, OptionalLong.empty()),
-                new Journal.Member("c2", Journal.Role.FOLLOWER, true, OptionalLong.empty())));
         coordinator = create();
         start();
     }

@@ -25,7 +25,6 @@ import dev.rota.wire.agent.v1.RehearsedHop;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.operator.v1.AddWindowRequest;
 import dev.rota.wire.operator.v1.CancelRehearsalRequest;
-import dev.rota.wire.operator.v1.ConfigurationChoice;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
 import dev.rota.wire.operator.v1.GetRehearsalRequest;
@@ -177,44 +176,12 @@ final class RehearsalTest {
     }
 
     @Test
-    void aRehearsalNeedsTheCurrentFeatureLevel() throws Exception {
-        site.restartBesideAnOldCoordinator();
-
-        assertThat(refusal(() -> start(Plan.getDefaultInstance(), ""))).startsWith("FEATURE_LEVEL");
-    }
-
-    @Test
     void aRejectedPlanIsNotRehearsed() {
         Plan plan = plan();
         reject(plan.getId());
 
         assertThat(refusal(() -> start(plan, ""))).startsWith("PLAN_REJECTED");
         assertThat(site.sent).isEmpty();
-    }
-
-    @Test
-    void aReconfigurationNeedsItsFeatureLevel() throws Exception {
-        site.restartBesideAnOldCoordinator();
-        var choice = ConfigurationChoice.getDefaultInstance();
-        var script = RunScriptRequest.newBuilder().setRequestId("script");
-        script.getScriptBuilder()
-                .setName("renew")
-                .addStepsBuilder()
-                .getOperationBuilder()
-                .setCluster("chat")
-                .setReconfigure(choice);
-
-        assertThat(refusal(() -> site.plan(q -> q.clearTo().setReconfigure(choice))))
-                .startsWith("FEATURE_LEVEL");
-        assertThat(refusal(() -> site.api().scripts().run(ADA, script.build()).join()))
-                .startsWith("FEATURE_LEVEL");
-    }
-
-    @Test
-    void aRejectionNeedsItsFeatureLevel() throws Exception {
-        site.restartBesideAnOldCoordinator();
-
-        assertThat(refusal(() -> reject("abcdef"))).startsWith("FEATURE_LEVEL");
     }
 
     private void reject(String plan) {

@@ -9,7 +9,6 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
 import dev.rota.contract.internal.ComposeProducts;
-import dev.rota.contract.internal.ComposeScript;
 import dev.rota.internal.release.ImageNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,6 +37,9 @@ public record StepContext(
         long keepBytes,
         long diskFloorBytes,
         Clock clock) {
+    /** The variable with the command line of the agent's program that the Compose script calls, one word on each line. */
+    public static final String COMPOSE_PROGRAM = "ROTA_COMPOSE_PROGRAM";
+
     /** The value that lists the Compose mounts which the plan does not restore. */
     public static final String SPARED_MOUNTS = "mounts.spared";
 
@@ -68,7 +70,7 @@ public record StepContext(
             environment.put("ROTA_CONFIGURATION_KEPT", "yes");
         }
         if (isComposeService()) {
-            environment.put(ComposeScript.PROGRAM, composeProgram());
+            environment.put(COMPOSE_PROGRAM, composeProgram());
             environment.put("ROTA_SPARED_MOUNTS", values.asMap().getOrDefault(SPARED_MOUNTS, ""));
             environment.put("ROTA_IMAGE_NAMED", values.asMap().getOrDefault(ImageNames.NAMED, ""));
             environment.put("ROTA_IMAGE_NAMING", ComposeProducts.isApplication(recipe.name()) ? "yes" : "");

@@ -45,8 +45,7 @@ final class Manifest {
     }
 
     void file(RawPath name, long size, String sha256) throws IOException {
-        // Release 1.1.0 would restore a backup without its bulk. With this line, the backup fails its verification
-        // there.
+        // The list of a bulk is no file of the product.
         if (Bulk.listedBy(name).isPresent()) {
             line("bulk " + sha256 + " " + size + " " + name.bytes());
             return;

@@ -12,11 +12,9 @@ import dev.rota.contract.ActionSpec;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Phase;
 import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
-import dev.rota.contract.internal.ComposeScript;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,11 +31,9 @@ public record RestoreLayout(StepContext context) {
 
     private static final String OMIT = "omit=";
 
-    /** Whether a rollback moves Compose mounts aside. The revisions of release 1.1.0 have a script of their own, which does not. */
+    /** Whether a rollback moves Compose mounts aside. */
     public boolean movesMounts() {
-        Recipe recipe = context.recipe();
         return context.isComposeService()
-                && ComposeScript.movesMounts(recipe)
                 && restorePhase().stream()
                         .flatMap(phase -> phase.actions().stream())
                         .anyMatch(action -> mountsFrom(action.work()).isPresent());

@@ -11,7 +11,6 @@ import dev.rota.contract.ActionSpec;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.Work;
-import dev.rota.contract.internal.ComposeScript;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,9 +100,8 @@ public final class RoomEstimate {
                     ArchiveRunner.run(job, progress).sizes().entrySet()) {
                 addEntry(restore, entry.getKey(), entry.getValue());
             }
-            if (layout.movesMounts()
-                    && ComposeScript.isCurrent(context.recipe())
-                    && Files.exists(lists.resolve(ArchiveOperations.MOUNT_LIST))) {
+            if (layout.movesMounts() && Files.exists(lists.resolve(ArchiveOperations.MOUNT_LIST))) {
+
                 layout.requireSameMounts(lists, Deadline.in(MOUNTS_LIMIT, context.clock()));
             }
         } finally {

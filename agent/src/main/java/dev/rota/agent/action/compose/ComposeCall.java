@@ -11,7 +11,6 @@ import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.contract.Compose;
 import dev.rota.contract.Phase;
-import dev.rota.contract.internal.ComposeScript;
 import dev.rota.internal.ClientFacts;
 import java.io.UncheckedIOException;
 import java.time.Clock;
@@ -57,11 +56,10 @@ public final class ComposeCall {
         this.line = line;
     }
 
-    /** Empty for any other command, and for the script of a released recipe. */
+    /** Empty for any other command. */
     public static Optional<ComposeCall> of(CommandLine line, StepContext context) {
         List<String> words = line.argv();
         boolean callsScript = context.isComposeService()
-                && ComposeScript.isCurrent(context.recipe())
                 && words.size() > 2
                 && words.subList(0, 2)
                         .equals(Compose.command(List.of())

@@ -161,11 +161,6 @@ final class ServiceMounts {
                     skipped.stream().map(Path::toString).toList());
             for (HostMount mount : saved) {
                 Files.createSymbolicLink(fresh.resolve(mount.entry()), mount.source());
-                if (skipped.stream().anyMatch(inner -> inner.startsWith(mount.source()))) {
-                    // Release 1.1.0 would delete a skipped path inside a mount. It refuses a backup with a name like
-                    // this.
-                    Files.writeString(fresh.resolve("needs+rota-1.2"), "");
-                }
             }
             FileTrees.delete(records.path(LINKS));
             return Files.move(fresh, records.path(LINKS));

@@ -3,8 +3,8 @@ package dev.rota.agent.action.compose;
 import static dev.rota.agent.action.compose.host.ComposeFailure.refused;
 
 import dev.rota.agent.action.api.AbortMark;
+import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.rule.DataChoice;
-import dev.rota.contract.internal.ComposeScript;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ record ServiceSettings(Map<String, String> variables) {
         return Stream.of(
                         Stream.of("env", "LC_ALL=C.UTF-8"),
                         assignments,
-                        get(ComposeScript.PROGRAM).lines())
+                        get(StepContext.COMPOSE_PROGRAM).lines())
                 .flatMap(words -> words)
                 .toList();
     }

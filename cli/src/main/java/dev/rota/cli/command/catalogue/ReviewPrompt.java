@@ -40,7 +40,7 @@ public final class ReviewPrompt {
      */
     public Optional<Plan> review(Plan plan, CreatePlanRequest.Builder request) {
         List<ReleaseReview> open = plan.getReviewList().stream()
-                .filter(hop -> ReviewView.needsVerdict(plan, hop))
+                .filter(ReleaseReview::getVerdictNeeded)
                 .toList();
         for (ReleaseReview hop : open) {
             ReleaseReview shown = client.call(

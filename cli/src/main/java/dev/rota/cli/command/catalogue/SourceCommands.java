@@ -1,6 +1,5 @@
 package dev.rota.cli.command.catalogue;
 
-import dev.rota.cli.client.CallFailures;
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.client.Pacer;
 import dev.rota.cli.command.base.CommandContext;
@@ -102,10 +101,6 @@ public final class SourceCommands {
             }
             return fetched.getVersion();
         } catch (CommandFailure e) {
-            // An older coordinator has no sources; it refuses the unknown release later.
-            if (CallFailures.unimplemented(e) && !version.equals(LATEST)) {
-                return version;
-            }
             throw RefusalCode.NO_RELEASE.matches(e.rotaCode())
                     ? e.hint("to add a release yourself, give --file, --package, --image or --url")
                     : e;

@@ -5,7 +5,6 @@ import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.rollout.RolloutView;
-import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.AdoptRecipeRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
@@ -112,25 +111,15 @@ public final class ControlCommands {
         }
 
         private ExitCode abort(OperatorClient client) {
-            try {
-                return send(
-                        client,
-                        ControlRolloutRequest.newBuilder()
-                                .setControl(
-                                        force
-                                                ? RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT
-                                                : RolloutControl.ROLLOUT_CONTROL_ABORT)
-                                .setReason(reason));
-            } catch (CommandFailure e) {
-                // The answer of released coordinators to a control that they do not know.
-                throw force && e.sentence().contains("a control must be given")
-                        ? CommandFailure.refused(
-                                ExitCode.REFUSED,
-                                "the coordinator is too old to force an abort; upgrade it first",
-                                RefusalCode.FEATURE_LEVEL.name(),
-                                e)
-                        : e;
-            }
+
+            return send(
+                    client,
+                    ControlRolloutRequest.newBuilder()
+                            .setControl(
+                                    force
+                                            ? RolloutControl.ROLLOUT_CONTROL_FORCE_ABORT
+                                            : RolloutControl.ROLLOUT_CONTROL_ABORT)
+                            .setReason(reason));
         }
     }
 

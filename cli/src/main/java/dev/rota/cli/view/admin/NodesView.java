@@ -68,7 +68,7 @@ public final class NodesView {
         return place.isEmpty() ? "" : " (" + place + ")";
     }
 
-    /** A healthy node that a rollout has taken out does not serve. Older coordinators send no status. */
+    /** A healthy node that a rollout has taken out does not serve. */
     private static Cell serving(Node node) {
         String status = node.getConnected() ? node.getStatus() : "unknown";
         // Such a node accepts clients, but is no part of the service.

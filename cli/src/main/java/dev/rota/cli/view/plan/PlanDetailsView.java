@@ -38,7 +38,7 @@ final class PlanDetailsView {
                 .field("recipe", plan.getRecipeDigest())
                 .field("planned", planned(plan));
         ScheduleView.addForecast("Schedule, if it is applied now", plan.getBinding(), text);
-        List<Hop> hops = PlanSummary.hops(plan);
+        List<Hop> hops = plan.getHopsList();
         for (int i = 0; i < hops.size(); i++) {
             Hop hop = hops.get(i);
             text.heading(
@@ -149,24 +149,15 @@ final class PlanDetailsView {
         return plan.hasCreatedAt() ? TimeFormat.full(plan.getCreatedAt()) + by : by.strip();
     }
 
-    /** ROLLBACK: whether a rollback is possible after the batch. An older coordinator does not report it. */
+    /** ROLLBACK: whether a rollback is possible after the batch. */
     private static Table batches(Plan plan, Hop hop) {
-        boolean back = plan.getBatchesList().stream()
-                .anyMatch(batch -> !batch.getReversibility().isEmpty());
-        Table table = back
-                ? Table.of(
-                        Column.right("#"),
-                        Column.left("BATCH"),
-                        Column.left("NODE"),
-                        Column.right("ESTIMATE"),
-                        Column.left("ROLLBACK"),
-                        Column.folded("PHASES", 20))
-                : Table.of(
-                        Column.right("#"),
-                        Column.left("BATCH"),
-                        Column.left("NODE"),
-                        Column.right("ESTIMATE"),
-                        Column.folded("PHASES", 20));
+        Table table = Table.of(
+                Column.right("#"),
+                Column.left("BATCH"),
+                Column.left("NODE"),
+                Column.right("ESTIMATE"),
+                Column.left("ROLLBACK"),
+                Column.folded("PHASES", 20));
         int number = hop.getFirstBatch();
         for (Batch batch : PlanSummary.batches(plan, hop)) {
             number++;
@@ -178,11 +169,7 @@ final class PlanDetailsView {
                 Cell phases = Cell.of(String.join(" ", lane.getPhasesList()));
                 Cell count = first ? Cell.of(number) : Cell.EMPTY;
                 Cell node = Cell.of(lane.getNode());
-                if (back) {
-                    table.row(count, title, node, estimate, first ? back(batch) : Cell.EMPTY, phases);
-                } else {
-                    table.row(count, title, node, estimate, phases);
-                }
+                table.row(count, title, node, estimate, first ? back(batch) : Cell.EMPTY, phases);
                 first = false;
             }
         }

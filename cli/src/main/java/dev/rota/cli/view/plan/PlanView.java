@@ -121,7 +121,7 @@ public final class PlanView {
     }
 
     private static void modes(Plan plan, Text text) {
-        List<Hop> hops = PlanSummary.hops(plan);
+        List<Hop> hops = plan.getHopsList();
         for (int i = 0; i < hops.size(); i++) {
             Hop hop = hops.get(i);
             Optional<Reason> decided =

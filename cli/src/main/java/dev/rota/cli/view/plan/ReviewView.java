@@ -31,14 +31,9 @@ public final class ReviewView {
     /** The commands that must be run before the plan can be applied. */
     public static List<String> pending(Plan plan) {
         return plan.getReviewList().stream()
-                .filter(review -> needsVerdict(plan, review))
+                .filter(review -> review.getVerdictNeeded())
                 .map(ReviewView::command)
                 .toList();
-    }
-
-    /** Whether the plan cannot be applied without a verdict on this hop. Older coordinators do not set {@code verdict_needed}. */
-    public static boolean needsVerdict(Plan plan, ReleaseReview review) {
-        return review.getVerdictNeeded() || (plan.getReviewRequired() && open(review));
     }
 
     /**

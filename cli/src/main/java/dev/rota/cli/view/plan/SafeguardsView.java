@@ -2,7 +2,6 @@ package dev.rota.cli.view.plan;
 
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.Tone;
-import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.NodeScope;
 import dev.rota.wire.operator.v1.Plan;
 import java.util.ArrayList;
@@ -32,7 +31,7 @@ public final class SafeguardsView {
 
     /** The checks that precede each turn of a soft hop; empty if there are none. */
     static String quorum(Plan plan) {
-        if (PlanSummary.hops(plan).stream().noneMatch(hop -> hop.getMode().equals("soft"))
+        if (plan.getHopsList().stream().noneMatch(hop -> hop.getMode().equals("soft"))
                 || List.of("reload", "finalize").contains(plan.getOperation())) {
             return "";
         }

@@ -26,7 +26,7 @@ final class TurnsView {
 
     /** The nodes of the first hop: by turns in a soft rollout, else as a list. */
     static String order(Plan plan, boolean complete) {
-        Hop hop = PlanSummary.hops(plan).get(0);
+        Hop hop = plan.getHopsList().get(0);
         List<List<String>> turns = PlanSummary.batches(plan, hop).stream()
                 .map(batch -> batch.getLanesList().stream()
                         .filter(lane -> lane.getPhasesList().stream().anyMatch(TURN_PHASES::contains))

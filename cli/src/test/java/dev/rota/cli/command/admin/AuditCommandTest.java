@@ -15,6 +15,7 @@ import dev.rota.wire.operator.v1.ApprovePlanRequest;
 import dev.rota.wire.operator.v1.AuditEvent;
 import dev.rota.wire.operator.v1.AuditEventList;
 import dev.rota.wire.operator.v1.AuditGrpc;
+import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.ListAuditEventsRequest;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PlanApprovalsGrpc;
@@ -82,7 +83,11 @@ final class AuditCommandTest {
     private static final class Approvals extends PlanApprovalsGrpc.PlanApprovalsImplBase {
         @Override
         public void rejectPlan(RejectPlanRequest q, StreamObserver<Plan> to) {
-            Plan.Builder plan = Plan.newBuilder().setId(PLAN).setCluster("chat").setCreatedBy("ada");
+            Plan.Builder plan = Plan.newBuilder()
+                    .setId(PLAN)
+                    .setCluster("chat")
+                    .setCreatedBy("ada")
+                    .addHops(Hop.getDefaultInstance());
             plan.getApprovalBuilder().setRequired(true).setRejectedBy("bob").setRejectionReason(q.getReason());
             to.onNext(plan.build());
             to.onCompleted();
@@ -90,7 +95,11 @@ final class AuditCommandTest {
 
         @Override
         public void approvePlan(ApprovePlanRequest q, StreamObserver<Plan> to) {
-            Plan.Builder plan = Plan.newBuilder().setId(PLAN).setCluster("chat").setCreatedBy("ada");
+            Plan.Builder plan = Plan.newBuilder()
+                    .setId(PLAN)
+                    .setCluster("chat")
+                    .setCreatedBy("ada")
+                    .addHops(Hop.getDefaultInstance());
             boolean revoked = q.getPlanId().equals("lapsed");
             plan.getApprovalBuilder()
                     .setRequired(true)

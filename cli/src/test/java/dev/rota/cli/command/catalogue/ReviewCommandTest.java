@@ -16,6 +16,7 @@ import dev.rota.cli.view.plan.ReviewView;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetReviewRequest;
+import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.NotesReviewsGrpc;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Reason;
@@ -127,7 +128,8 @@ final class ReviewCommandTest {
         Plan plan = Plan.newBuilder()
                 .setId("3f9a2c41d07e")
                 .setReviewRequired(true)
-                .addReview(review())
+                .addReview(review().setVerdictNeeded(true))
+                .addHops(Hop.getDefaultInstance())
                 .build();
         assertThat(PlanView.text(plan, new Page(Page.UNLIMITED, false, Instant.EPOCH, ZoneOffset.UTC), false))
                 .contains(

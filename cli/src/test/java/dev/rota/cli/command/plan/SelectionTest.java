@@ -56,10 +56,13 @@ final class SelectionTest {
                 "reload chat --apply --nodes n1"
             })
     void aPlanOfAnOlderCoordinatorIsNeitherShownNorApplied(String command) {
+        rota.operator.coordinators(
+                Samples.coordinators().toBuilder().setFeatureLevel(9).build());
+
         Harness.Result result = rota.line(command);
 
         assertThat(result.exitCode()).isEqualTo(3);
-        assertThat(result.err()).contains("too old", "nothing was started");
+        assertThat(result.err()).contains("older than Rota 1.3.0", "stop all of Rota");
         assertThat(result.out()).doesNotContain("rota apply");
         assertThat(rota.operator.requests()).noneMatch(ApplyPlanRequest.class::isInstance);
     }
@@ -87,8 +90,6 @@ final class SelectionTest {
 
     @Test
     void aScriptStepSelectsNodesAndOverridesDeferral(@TempDir Path directory) throws IOException {
-        rota.operator.coordinators(
-                Samples.coordinators().toBuilder().setFeatureLevel(7).build());
 
         Harness.Result result =
                 run(directory, "upgrade: {cluster: chat, to: 24.02, nodes: [n1, n2], defer-finalize: false}");

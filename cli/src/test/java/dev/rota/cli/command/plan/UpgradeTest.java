@@ -3,6 +3,7 @@ package dev.rota.cli.command.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.cli.PlanSamples;
+import dev.rota.cli.RecordingOperator;
 import dev.rota.cli.Samples;
 import dev.rota.cli.command.Harness;
 import dev.rota.cli.command.Harness.Result;
@@ -12,14 +13,18 @@ import dev.rota.cli.view.IdFormat;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.FetchReleaseRequest;
+import dev.rota.wire.operator.v1.FetchedRelease;
 import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.ListNodesRequest;
 import dev.rota.wire.operator.v1.ManualStep;
 import dev.rota.wire.operator.v1.NoteFile;
 import dev.rota.wire.operator.v1.NotesHeader;
 import dev.rota.wire.operator.v1.ReleaseHeader;
+import dev.rota.wire.operator.v1.ReleaseSourcesGrpc;
 import dev.rota.wire.operator.v1.Rollout;
 import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -41,7 +46,12 @@ class UpgradeTest {
     private static final String UPGRADE = "upgrade chat --to 24.02";
     private static final String PLAN = PlanSamples.softPlan().getId();
 
-    private final Harness rota = new Harness();
+    private final Harness rota = new Harness(new ReleaseSourcesGrpc.ReleaseSourcesImplBase() {
+        @Override
+        public void fetchRelease(FetchReleaseRequest request, StreamObserver<FetchedRelease> to) {
+            to.onError(RecordingOperator.refusal(Status.NOT_FOUND.withDescription("no source has it"), "NO_RELEASE"));
+        }
+    });
 
     @TempDir
     Path directory = Path.of("");

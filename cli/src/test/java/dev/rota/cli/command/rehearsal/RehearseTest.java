@@ -17,11 +17,13 @@ import dev.rota.cli.command.base.Session;
 import dev.rota.cli.command.console.Input;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.CancelRehearsalRequest;
+import dev.rota.wire.operator.v1.CoordinatorList;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
 import dev.rota.wire.operator.v1.GetRehearsalRequest;
 import dev.rota.wire.operator.v1.GetReleaseRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
+import dev.rota.wire.operator.v1.ListCoordinatorsRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.OverrideRehearsalRequest;
 import dev.rota.wire.operator.v1.Plan;
@@ -188,6 +190,11 @@ final class RehearseTest {
     }
 
     private final class Operator extends OperatorGrpc.OperatorImplBase {
+        @Override
+        public void listCoordinators(ListCoordinatorsRequest q, StreamObserver<CoordinatorList> to) {
+            answer(Samples.coordinators(), to);
+        }
+
         @Override
         public void createPlan(CreatePlanRequest q, StreamObserver<Plan> to) {
             answer(requests.isEmpty() ? first : afterwards, to);
@@ -378,15 +385,6 @@ final class RehearseTest {
 
         assertThat(result.exitCode()).isEqualTo(5);
         assertThat(result.err()).contains("the rehearsal may still run");
-    }
-
-    @Test
-    void anOldCoordinatorDoesNotSkipTheRehearsal() {
-        Harness.Result result = rota.line("upgrade chat --to 24.02 --rehearse --yes");
-
-        assertThat(result.exitCode()).isEqualTo(3);
-        assertThat(result.err()).contains("too old for rehearsals");
-        assertThat(rota.operator.requests()).noneMatch(ApplyPlanRequest.class::isInstance);
     }
 
     @Test

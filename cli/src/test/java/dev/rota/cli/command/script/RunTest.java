@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.cli.Golden;
 import dev.rota.cli.RunSamples;
-import dev.rota.cli.Samples;
 import dev.rota.cli.command.Harness;
 import dev.rota.cli.command.Harness.Result;
 import dev.rota.cli.command.console.Terminal;
@@ -142,8 +141,7 @@ class RunTest {
 
     @Test
     void commandsAndFinallyAreRead() throws IOException {
-        rota.operator.coordinators(
-                Samples.coordinators().toBuilder().setFeatureLevel(10).build());
+
         Result result = run("""
         name: sunday
         in-window: sunday

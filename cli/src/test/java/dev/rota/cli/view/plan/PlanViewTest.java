@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanViewTest {
     private static final Page PAGE = new Page(100, false, Instant.EPOCH);
-    private static final Plan PLAN = Plan.newBuilder()
+    private static final Plan PLAN = PlanSamples.withOneHop(Plan.newBuilder()
             .setFrom("23.01")
             .setTo("24.12")
             .putDetected("storage", "postgresql")
@@ -29,8 +29,7 @@ class PlanViewTest {
             .setRollbackObstacle("n2: no old packages")
             .addBatches(
                     Batch.newBuilder().addLanes(Lane.newBuilder().setNode("n1").addPhases("expand")))
-            .addSql(SqlStep.newBuilder().addStatements("CREATE TABLE t (\nid int)"))
-            .build();
+            .addSql(SqlStep.newBuilder().addStatements("CREATE TABLE t (\nid int)")));
 
     @Test
     void showsTheSqlAndExplainsTheDetectedFacts() {
@@ -55,7 +54,6 @@ class PlanViewTest {
             reversible   | false | possible without a restore; it is unproven that 1.0 can use the changed data; it needs 1.0 on the nodes' disks or added to the catalogue
             with-restore | true  | possible only from the backup, which loses the data written since
             irreversible | true  | not possible with Rota once the batch 'start' starts
-            ''           | true  | unknown: the coordinator does not report it
             """)
     void theWorstBatchDecidesTheRollbackStatement(String reversibility, boolean catalogued, String statement) {
         Plan.Builder plan = Plan.newBuilder()
@@ -182,13 +180,16 @@ class PlanViewTest {
 
         assertThat(summary(plan)).contains("500 in 500 turns", "n8 and 492 more", "zsh", "69 more packages");
         assertThat(summary(plan).lines()).hasSizeLessThanOrEqualTo(30);
-        assertThat(PlanView.text(plan.build(), PAGE, true))
+        assertThat(PlanView.text(PlanSamples.withOneHop(plan), PAGE, true))
                 .contains("lib89", "n500")
                 .doesNotContain(" more");
     }
 
     private static String summary(Plan.Builder plan) {
-        return PlanView.text(plan.build(), new Page(Page.UNLIMITED, false, Instant.EPOCH), false);
+        return PlanView.text(
+                plan.getHopsCount() > 0 ? plan.build() : PlanSamples.withOneHop(plan),
+                new Page(Page.UNLIMITED, false, Instant.EPOCH),
+                false);
     }
 
     private static Batch.Builder batch(String node, int seconds, String... phases) {

@@ -22,7 +22,7 @@ class FrozenSourceTest {
         String code = source(SOURCES, FrozenSourceTest::frozen).replaceAll("\\s", "");
 
         assertThat(Digest.sha256(code.getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo("b2ff8084ca0e26f93a09da037d5ee94598dc8abe7259828b349c0c3176455221");
+                .isEqualTo("0be86b2e0e94227b4ed47be395630480455d576bdda492871f9e23958b26a304");
     }
 
     @Test

@@ -39,7 +39,10 @@ final class RecoveryHold {
                 .filter(pause -> !pause.followsRecovery())
                 .map(pause -> "; before that, " + pause.sentence())
                 .orElse("");
-        JournalState state = decide(before, new Entry.AllHeld("", new GlobalPause(cause + earlier, by, now)));
+        JournalState writable = before.featureLevel() < FeatureLevel.PREVIOUS
+                ? before.apply(JournalState.activation(FeatureLevel.PREVIOUS)).next()
+                : before;
+        JournalState state = decide(writable, new Entry.AllHeld("", new GlobalPause(cause + earlier, by, now)));
         for (RolloutState rollout : active(state.state())) {
             if (rollout.status() instanceof RolloutStatus.Running
                     || rollout.status() instanceof RolloutStatus.WaitingForCalendar) {
@@ -50,9 +53,6 @@ final class RecoveryHold {
         // A replacement may have a lost coordinator's name and another address.
         for (String name : before.state().coordinators().keySet()) {
             state = decide(state, new Entry.CoordinatorDeclared("", name, ""));
-        }
-        if (state.featureLevel() < FeatureLevel.OUTCOMES) {
-            return state;
         }
         Registry registry = state.state().registry();
         AuditLog audit = registry.audit()

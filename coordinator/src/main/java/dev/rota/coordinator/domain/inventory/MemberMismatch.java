@@ -7,21 +7,17 @@ import java.util.SortedSet;
 
 /** Describes a wrong member list: short lists in full, and long ones by their sizes and their difference. */
 public record MemberMismatch(String expected, String found) {
-    /** Agents of Rota's first release silently truncate member lists at this length. */
-    private static final int CUT_BY_FIRST_RELEASE = 256;
 
     /** Compares two lists. The members in {@code optional} may be listed or not. */
     public static MemberMismatch of(SortedSet<String> expected, SortedSet<String> listed, Set<String> optional) {
         if (Math.max(expected.size(), listed.size()) <= NameLists.SHOWN) {
             return new MemberMismatch("members " + expected, listed.toString());
         }
-        boolean cut = listed.size() == CUT_BY_FIRST_RELEASE && expected.size() > CUT_BY_FIRST_RELEASE;
         return new MemberMismatch(
                 expected.size() + " members",
                 listed.size()
                         + difference("missing", expected, listed, optional)
-                        + difference("unexpected", listed, expected, optional)
-                        + (cut ? " (Rota's first release reports at most 256 members; upgrade the agent)" : ""));
+                        + difference("unexpected", listed, expected, optional));
     }
 
     private static String difference(String label, Set<String> all, Set<String> other, Set<String> optional) {

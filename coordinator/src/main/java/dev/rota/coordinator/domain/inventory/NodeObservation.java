@@ -25,7 +25,7 @@ import org.immutables.value.Value;
  * @param voters the configured voting members, if they were requested and reported; not stored in the journal
  * @param stopObjection why the product must not be stopped here, or "" if it may; empty unless requested; not stored in the journal
  * @param notStopped the conditions of {@code stop} that fail, or "" if all pass; empty unless evaluated; not stored in the journal
- * @param smoke empty if not requested or if the agent is too old; not stored in the journal
+ * @param smoke empty if not requested; not stored in the journal
  * @param group not stored in the journal
  * @param stopCauses the members that {@code stopObjection} names as its cause; not stored in the journal
  * @param exited the product's process is proven to be gone; not stored in the journal

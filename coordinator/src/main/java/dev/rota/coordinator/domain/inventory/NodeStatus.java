@@ -38,7 +38,7 @@ public enum NodeStatus implements Labelled {
         boolean proven = own.flatMap(NodeObservation::notStopped).isPresent();
         String unproven = own.isEmpty()
                 ? "its agent does not answer"
-                : "nothing proves that it has stopped: the recipe's 'stop' has no condition, or the agent is too old to check it";
+                : "nothing proves that it has stopped: the recipe's 'stop' has no condition";
         return signOfLife(node, view)
                 .or(() -> proven
                                 || witnesses(view)

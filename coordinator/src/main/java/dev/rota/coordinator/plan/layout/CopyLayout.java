@@ -27,7 +27,7 @@ public final class CopyLayout {
     }
 
     /** The nodes whose backups are worth a copy. A recovery must not depend on a repository, and a restart changes no data. */
-    public static List<String> candidates(Plan plan) {
+    private static List<String> candidates(Plan plan) {
         boolean copied = plan.operation() instanceof Operation.Upgrade || plan.operation() instanceof Operation.Backup;
         return plan.batches().stream()
                 .flatMap(batch -> batch.lanes().stream())
@@ -38,7 +38,8 @@ public final class CopyLayout {
     }
 
     /** No index of an upgrade's batches changes. Only a backup, which refers to none, may need a new first batch. */
-    public static Plan added(Plan plan, List<String> nodes) {
+    public static Plan added(Plan plan) {
+        List<String> nodes = candidates(plan);
         if (nodes.isEmpty()) {
             return plan;
         }

@@ -24,7 +24,7 @@ record RotaInstallation(
             return unusable("its agent did not report how Rota is installed");
         }
         if (StepCode.RECIPE_MISMATCH.name().equals(answer.code())) {
-            return unusable("its agent is too old, or has another recipe 'rota' than the coordinator");
+            return unusable("its agent has another recipe 'rota' than the coordinator");
         }
         return answer.module("package")
                 .map(found -> new RotaInstallation(

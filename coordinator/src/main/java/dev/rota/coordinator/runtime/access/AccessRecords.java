@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.access;
 
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.KnownCertificate;
 import dev.rota.coordinator.domain.access.Principal;
@@ -90,10 +89,8 @@ public final class AccessRecords {
     /** Journals the observed certificates in one record, if this coordinator leads. */
     public void recordObserved() {
         seen.values().removeIf(certificate -> !get().isNew(certificate));
-        if (seen.isEmpty()
-                || !members.leads()
-                || members.featureLevel() < FeatureLevel.OUTCOMES
-                || !recording.compareAndSet(false, true)) {
+        if (seen.isEmpty() || !members.leads() || !recording.compareAndSet(false, true)) {
+
             return;
         }
         var unused = transaction(() -> {

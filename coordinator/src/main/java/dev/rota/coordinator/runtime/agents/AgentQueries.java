@@ -83,11 +83,7 @@ public final class AgentQueries {
 
     /** Lists the available operating system updates by node, using the recipe {@code system}. */
     public CompletableFuture<SortedMap<String, ModuleList>> packages(Collection<String> nodes, Recipe system) {
-        return askPackageManagers(nodes, system, false).thenApply(lists -> {
-            // An older agent responds with its product's modules instead.
-            lists.values().removeIf(list -> !list.getRecipe().equals(system.name()));
-            return lists;
-        });
+        return askPackageManagers(nodes, system, false);
     }
 
     /** Where the nodes get their releases, according to this revision of their recipe. */

@@ -143,16 +143,8 @@ public final class ClusterRecipes {
                 .orElse(newest);
     }
 
-    private boolean has(LiveNode node, Recipe revision) {
-        if (!node.recipeRevisions().isEmpty()) {
-            return node.recipeRevisions().contains(revision.digest());
-        }
-        if (!revision.name().equals(Recipes.SYSTEM) || node.recipe().equals(Recipes.SYSTEM)) {
-            return node.recipeDigest().equals(revision.digest());
-        }
-        // An agent of the first release does not report its system recipe. If this guess is wrong, it refuses the
-        // request.
-        List<Recipe> all = recipes.get().revisions(Recipes.SYSTEM);
-        return all.get(all.size() - 1).digest().equals(revision.digest());
+    private static boolean has(LiveNode node, Recipe revision) {
+        return node.recipeDigest().equals(revision.digest())
+                || node.recipeRevisions().contains(revision.digest());
     }
 }

@@ -124,9 +124,7 @@ public final class CopyMonitor {
                 .max(Comparator.naturalOrder());
         Optional<RolloutState> uncopied = endedBeforeCopy(state.get().inOrder(), cluster, node);
         String problem;
-        if (agents.node(node).connected() && !agents.node(node).copiesBackups()) {
-            problem = "the agent of " + node + " is too old to copy backups";
-        } else if (!list.getRepositoryProblem().isEmpty()) {
+        if (!list.getRepositoryProblem().isEmpty()) {
             problem = node + " cannot read its repository: " + list.getRepositoryProblem();
         } else if (!list.getCopyFailure().isEmpty()) {
             problem = "copying the backups of " + node + " off the host fails: " + list.getCopyFailure();

@@ -15,7 +15,7 @@ import org.immutables.value.Value;
  *
  * @param lastSeen the last message of any kind
  * @param recipeDigest the digest of the recipe the agent would run
- * @param recipeRevisions digests of all recipe revisions it can run; empty if it does not report them
+ * @param recipeRevisions digests of all recipe revisions it can run
  * @param staleModules modules whose files have changed while the old code may still be running
  * @param history what the agent had run when it last connected; empty if it has not connected to this process
  * @param historyAt when it reported that; empty once it has run another step
@@ -36,8 +36,7 @@ public record LiveNode(
         Optional<StepHistory> history,
         Optional<Instant> historyAt,
         Optional<StepProgress> progress,
-        String othersUnreachable,
-        boolean copiesBackups)
+        String othersUnreachable)
         implements WithLiveNode {
     public LiveNode {
         recipeRevisions = List.copyOf(recipeRevisions);
@@ -59,8 +58,7 @@ public record LiveNode(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                "",
-                false);
+                "");
     }
 
     public LiveNode connected(String version, String newRecipe, String digest, List<String> revisions, Instant now) {
@@ -77,12 +75,7 @@ public record LiveNode(
                 history,
                 Optional.of(now),
                 Optional.empty(),
-                "",
-                copiesBackups);
-    }
-
-    LiveNode copies(boolean able) {
-        return withCopiesBackups(able);
+                "");
     }
 
     LiveNode reaches(String failures) {

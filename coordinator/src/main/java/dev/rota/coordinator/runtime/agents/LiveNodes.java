@@ -85,7 +85,6 @@ public final class LiveNodes {
                 (k, old) -> (old == null ? LiveNode.unknown() : old)
                         .reported(hello.getHistory())
                         .offers(hello.getCommandsList())
-                        .copies(hello.getCopiesBackups())
                         .connected(
                                 hello.getAgentVersion(),
                                 hello.getRecipe(),
@@ -99,7 +98,7 @@ public final class LiveNodes {
         clocks.gone(node);
     }
 
-    /** Records whether the agent reaches other coordinators, and samples its clock. Older agents send no time. */
+    /** Records whether the agent reaches other coordinators, and samples its clock. */
     public void heartbeat(String node, Heartbeat h) {
         if (!of(node).othersUnreachable().equals(h.getOtherCoordinatorsUnreachable())) {
             nodes.computeIfPresent(node, (k, old) -> old.reaches(h.getOtherCoordinatorsUnreachable()));

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Supplies the proof of a stop where an agent cannot: agents of 1.0.0 and older do not evaluate the conditions of {@code stop}, and a
- * recipe may have none. The proof is then a rollout's own {@code stop} step, as long as no rollout has started the node since.
+ * Supplies the proof of a stop where the recipe's {@code stop} has no conditions. The proof is then
+ * a rollout's own {@code stop} step, as long as no rollout has started the node since.
  */
 public final class RecordedStops {
     private RecordedStops() {}

@@ -2,7 +2,6 @@ package dev.rota.coordinator.runtime.audit;
 
 import com.google.common.collect.Lists;
 import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.audit.AuditEvent;
 import dev.rota.coordinator.domain.audit.AuditLog;
 import dev.rota.coordinator.ledger.Entry;
@@ -105,9 +104,7 @@ public final class AuditRecorder implements Proposer.Interceptor {
 
     /** Proposes the trace of a change that the running transaction is about to make without a request. */
     void announce(AuditEvent event) throws Refusal {
-        if (supported()) {
-            propose(List.of(event));
-        }
+        propose(List.of(event));
     }
 
     synchronized boolean isOpen(String requestId) {
@@ -177,9 +174,8 @@ public final class AuditRecorder implements Proposer.Interceptor {
 
     private CompletableFuture<?> send(List<AuditEvent> events) {
         String leader = members.leaderName();
-        if (leader.isEmpty() || !supported()) {
-            return CompletableFuture.failedFuture(
-                    new JournalException("there is no leader, or the feature level is too low"));
+        if (leader.isEmpty()) {
+            return CompletableFuture.failedFuture(new JournalException("there is no leader"));
         }
         return members.leads() ? commit(events) : peers.forward(leader, events);
     }
@@ -200,9 +196,6 @@ public final class AuditRecorder implements Proposer.Interceptor {
     }
 
     private boolean proposeOpen(Predicate<AuditEvent> chosen) throws Refusal {
-        if (!supported()) {
-            return false;
-        }
         List<AuditEvent> events;
         synchronized (this) {
             events = open.values().stream().filter(chosen).toList();
@@ -228,9 +221,5 @@ public final class AuditRecorder implements Proposer.Interceptor {
             }
         }
         return changed;
-    }
-
-    private boolean supported() {
-        return members.featureLevel() >= FeatureLevel.OUTCOMES;
     }
 }

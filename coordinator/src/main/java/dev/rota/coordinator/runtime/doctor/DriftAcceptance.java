@@ -3,7 +3,6 @@ package dev.rota.coordinator.runtime.doctor;
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataFit;
@@ -30,7 +29,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +43,6 @@ public final class DriftAcceptance {
     private final Proposer proposer;
     private final ClusterObserver observer;
     private final PlanPreconditions preconditions;
-    private final IntSupplier featureLevel;
     private final Clock clock;
 
     public DriftAcceptance(
@@ -55,7 +52,6 @@ public final class DriftAcceptance {
             Proposer proposer,
             ClusterObserver observer,
             PlanPreconditions preconditions,
-            IntSupplier featureLevel,
             Clock clock) {
         this.state = state;
         this.config = config;
@@ -63,7 +59,6 @@ public final class DriftAcceptance {
         this.proposer = proposer;
         this.observer = observer;
         this.preconditions = preconditions;
-        this.featureLevel = featureLevel;
         this.clock = clock;
     }
 
@@ -110,13 +105,6 @@ public final class DriftAcceptance {
             Inventory.Cluster cluster = ofNode.isPresent() ? ofNode.get() : cluster(subject);
             preconditions.notBusy(cluster.name());
             List<String> nodes = ofNode.isPresent() ? List.of(subject) : cluster.nodeNames();
-            if (data.explicit() && !observesData()) {
-                throw Refusal.belowLevel(
-                        FeatureLevel.OBSERVED_DATA,
-                        featureLevel.getAsInt(),
-                        "--data",
-                        "upgrade and start every coordinator ('rota coordinators list')");
-            }
             if ((data.restored() || data.explicit())
                     && nodes.size() < cluster.nodes().size()
                     && sharesData(cluster)) {
@@ -150,10 +138,6 @@ public final class DriftAcceptance {
                         "there is no node or cluster '" + subject + "'; 'rota nodes' lists them"));
     }
 
-    private boolean observesData() {
-        return featureLevel.getAsInt() >= FeatureLevel.OBSERVED_DATA;
-    }
-
     /** The entry that records the nodes and the statement. */
     public Entry.NodesRecorded entry(
             Inventory.Cluster cluster,
@@ -182,7 +166,7 @@ public final class DriftAcceptance {
             recorded.put(n, Drift.record(o, agents.node(n).recipeDigest(), now, by, reason));
         }
         Optional<Recipe> recipe = config.recipes().find(cluster.recipe());
-        Map<String, ClusterData> corrected = recipe.isPresent() && observesData()
+        Map<String, ClusterData> corrected = recipe.isPresent()
                 ? Map.of(
                         cluster.name(),
                         declared(cluster, recipe.get(), nodes, view, data).result(now))

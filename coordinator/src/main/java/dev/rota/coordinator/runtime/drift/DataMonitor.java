@@ -2,7 +2,6 @@ package dev.rota.coordinator.runtime.drift;
 
 import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataReconciler;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -31,7 +30,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +43,6 @@ public final class DataMonitor implements ClusterObserver.Recorder {
     private final ClusterRecipes revisions;
     private final AgentRegistry agents;
     private final Proposer proposer;
-    private final IntSupplier featureLevel;
     private final Clock clock;
 
     /** By cluster, the reports that were last compared. Confined to the event loop. */
@@ -59,14 +56,12 @@ public final class DataMonitor implements ClusterObserver.Recorder {
             ClusterRecipes revisions,
             AgentRegistry agents,
             Proposer proposer,
-            IntSupplier featureLevel,
             Clock clock) {
         this.state = state;
         this.config = config;
         this.revisions = revisions;
         this.agents = agents;
         this.proposer = proposer;
-        this.featureLevel = featureLevel;
         this.clock = clock;
     }
 
@@ -131,8 +126,7 @@ public final class DataMonitor implements ClusterObserver.Recorder {
     }
 
     private boolean watches(Inventory.Cluster cluster) {
-        return featureLevel.getAsInt() >= FeatureLevel.OBSERVED_DATA
-                && !cluster.recipe().equals(Recipes.ROTA)
+        return !cluster.recipe().equals(Recipes.ROTA)
                 && config.missingRecipe(cluster).isEmpty()
                 && state.get()
                         .active(cluster.name())

@@ -1,10 +1,12 @@
 package dev.rota.coordinator.runtime.inventory;
 
+import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.internal.PreviousRelease;
 import dev.rota.wire.agent.v1.Hello;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,8 +34,14 @@ public final class AgentRoster {
         this.inventory = applied.applyTo(config.settings().inventory());
     }
 
-    /** Why an agent may not connect; empty if the inventory allows it. Thread-safe. */
+    /** Why an agent may not connect; empty if it may. Thread-safe. */
     public Optional<String> refusal(String node, Hello hello) {
+        boolean tooOld = Version.tryParse(hello.getAgentVersion())
+                .filter(version -> version.compareTo(PreviousRelease.VERSION) < 0)
+                .isPresent();
+        if (tooOld) {
+            return Optional.of(PreviousRelease.refusal("the agent of node '" + node + "'"));
+        }
         Optional<Inventory.Cluster> cluster = config.inventory().clusterOf(node);
         if (cluster.isEmpty()) {
             return Optional.of(unknown(node));

@@ -5,7 +5,6 @@ import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.internal.ComposeProducts;
 import dev.rota.contract.yaml.Nearest;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.NameRule;
 import dev.rota.coordinator.domain.access.Access;
@@ -39,7 +38,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -56,7 +54,6 @@ public final class NodeChanges {
     private final StateReader state;
     private final ClusterConfig config;
     private final Proposer proposer;
-    private final IntSupplier featureLevel;
     private final Function<String, Optional<String>> instances;
     private final Clock clock;
 
@@ -65,13 +62,11 @@ public final class NodeChanges {
             StateReader state,
             ClusterConfig config,
             Proposer proposer,
-            IntSupplier featureLevel,
             Function<String, Optional<String>> instances,
             Clock clock) {
         this.state = state;
         this.config = config;
         this.proposer = proposer;
-        this.featureLevel = featureLevel;
         this.instances = instances;
         this.clock = clock;
     }
@@ -239,13 +234,6 @@ public final class NodeChanges {
         }
         String used = existing.isEmpty() ? recipe : existing;
         requireRecipe(used);
-        if (ComposeProducts.isApplication(used) && featureLevel.getAsInt() < FeatureLevel.COMPOSE_PRODUCTS) {
-            throw Refusal.belowLevel(
-                    FeatureLevel.COMPOSE_PRODUCTS,
-                    featureLevel.getAsInt(),
-                    "the recipe " + used,
-                    "upgrade and start every coordinator ('rota coordinators list'), or use the recipe compose");
-        }
         requireRole(node, used);
         requireSameRecipe(cluster, used, recipe);
         boolean asConfigured = configured()
@@ -347,15 +335,6 @@ public final class NodeChanges {
     }
 
     private void check(String cluster, InventoryChanges changes) throws Refusal {
-        boolean grouped = changes.added().values().stream().anyMatch(p -> !(p.role() + p.host()).isEmpty());
-        int needed = grouped ? FeatureLevel.GROUPS : FeatureLevel.OUTCOMES;
-        if (featureLevel.getAsInt() < needed) {
-            throw Refusal.belowLevel(
-                    needed,
-                    featureLevel.getAsInt(),
-                    grouped ? "a role or a shared host" : "changing nodes at run time",
-                    "upgrade and start every coordinator ('rota coordinators list'), or list the nodes in their configuration files");
-        }
         Optional<Cluster> before = config.inventory().cluster(cluster);
         Optional<Cluster> after = changes.applyTo(configured()).cluster(cluster);
         Optional<Refusal> objection = before.isPresent()

@@ -106,9 +106,7 @@ public final class TestAccounts {
     }
 
     private CompletableFuture<Outcome> ask(String agent, String node, boolean remove, Duration limit) {
-        String silence = agents.node(agent).connected()
-                ? " did not answer; agents before 1.3.0 have no test account"
-                : " is not connected";
+        String silence = agents.node(agent).connected() ? " did not answer" : " is not connected";
         return queries.changeTestAccount(agent, remove ? node : "", limit)
                 .thenApply(answer -> new Outcome(
                         node,

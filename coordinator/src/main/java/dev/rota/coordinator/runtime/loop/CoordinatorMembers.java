@@ -8,6 +8,7 @@ import dev.rota.coordinator.port.ArtifactPeers;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.Leadership;
 import dev.rota.coordinator.port.NotLeaderException;
+import dev.rota.internal.PreviousRelease;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -129,7 +130,7 @@ public final class CoordinatorMembers implements Leadership {
         return ownSettings;
     }
 
-    /** The keys whose settings on another coordinator differ from this one's. An older release reports none. */
+    /** The keys whose settings on another coordinator differ from this one's. */
     public List<String> differingSettings(String name) {
         Map<String, String> own = ownSettings;
         Map<String, String> theirs = description(name)
@@ -247,41 +248,35 @@ public final class CoordinatorMembers implements Leadership {
                 .orElse(0);
     }
 
-    /** Refuses a feature that the journal formats before {@link FeatureLevel#OUTCOMES} cannot store. */
-    public void requireCurrentLevel(String feature) throws Refusal {
-        requireLevel(FeatureLevel.OUTCOMES, feature);
+    /** Whether the level of each connected coordinator is known. */
+    boolean allConnectedHaveReported() {
+        return connected().allMatch(name -> supportedLevel(name).isPresent());
     }
 
-    public void requireLevel(int level, String feature) throws Refusal {
-        if (featureLevel() < level) {
-            throw Refusal.belowLevel(level, featureLevel(), feature, levelAdvice());
-        }
+    /** The {@link #incompatibility} of a connected coordinator. */
+    Optional<Refusal> incompatibleMember() {
+        return connected().flatMap(name -> incompatibility(name).stream()).findFirst();
     }
 
-    /** New coordinators also start at the initial level, so upgrading is not always the remedy. */
-    private String levelAdvice() {
-        for (Journal.Member member : all()) {
-            if (!member.connected()) {
-                return "coordinator " + member.name() + " is not connected: start it, or remove it if it is gone";
-            }
-            if (supportedLevel(member.name())
-                    .filter(level -> level < FeatureLevel.OUTCOMES)
-                    .isPresent()) {
-                return "coordinator " + member.name() + " runs an older release: upgrade it first";
-            }
-        }
-        return "the level is raised once every coordinator has reported its release: try again in a few seconds";
+    private Stream<String> connected() {
+        return all().stream().filter(Journal.Member::connected).map(Journal.Member::name);
     }
 
-    /** Why a coordinator may not become a voter: it cannot read the journal. */
+    /** Why a coordinator may not be a voter, according to the level that it has reported. */
     public Optional<Refusal> incompatibility(String name) {
-        return supportedLevel(name)
-                .filter(level -> level < featureLevel())
-                .map(level -> new Refusal(
-                        Refusal.Kind.REFUSED,
-                        RefusalCode.FEATURE_LEVEL,
-                        "coordinator " + name + " supports feature level " + level + ", and the journal is at level "
-                                + featureLevel() + "; upgrade it first"));
+        return supportedLevel(name).flatMap(level -> incompatibility("coordinator " + name, level));
+    }
+
+    /** Why a {@code coordinator} that supports this level cannot read the journal. */
+    public Optional<Refusal> incompatibility(String coordinator, int level) {
+        if (level >= Math.max(featureLevel(), FeatureLevel.PREVIOUS)) {
+            return Optional.empty();
+        }
+        String sentence = level < FeatureLevel.PREVIOUS
+                ? PreviousRelease.refusal(coordinator)
+                : coordinator + " supports feature level " + level + ", and the journal is at level " + featureLevel()
+                        + "; upgrade it first";
+        return Optional.of(new Refusal(Refusal.Kind.REFUSED, RefusalCode.FEATURE_LEVEL, sentence));
     }
 
     /** The entry that declares this coordinator's address; empty if no declaration is needed. */

@@ -9,8 +9,11 @@ import dev.rota.coordinator.ledger.Entry;
 public final class InventoryDigest {
     private InventoryDigest() {}
 
-    /** The SHA-256 of the clusters as the journal would hold them. */
+    /** The SHA-256 of the clusters as a record of format 1, which the previous release hashes too. */
     public static String of(Inventory inventory) {
-        return Digest.sha256(EntryCodec.encode(new Entry.InventoryDeclared(inventory)));
+        return Digest.sha256(EntryCodec.record(new Entry.InventoryDeclared(inventory)).toBuilder()
+                .setFormat(1)
+                .build()
+                .toByteArray());
     }
 }

@@ -279,7 +279,7 @@ public final class Proposer {
         return accepted.state();
     }
 
-    /** The frozen engine waits only at safe points. What a closed calendar still permits is the engine's decision. */
+    /** What a closed calendar still permits is the engine's decision. */
     private Optional<Replica.SpeculativeResult> unlessBlocked(CoordinatorState tip, Entry entry) {
         return Optional.of(replica.speculate(tip, entry))
                 .filter(result -> block(tip, result)
@@ -380,6 +380,10 @@ public final class Proposer {
         }
         if (!replica.leader()) {
             refuse(reply, new NotLeaderException(""));
+            return;
+        }
+        if (replica.obstacle().isPresent()) {
+            reply.completeExceptionally(replica.obstacle().get());
             return;
         }
         Runnable retry = () -> EventLoops.execute(loop, () -> attempt(body, reply));

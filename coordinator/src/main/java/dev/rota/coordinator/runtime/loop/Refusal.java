@@ -103,13 +103,4 @@ public final class Refusal extends Exception {
     public String leader() {
         return leader;
     }
-
-    /** Refuses a feature that needs a higher feature level than the committed one. */
-    public static Refusal belowLevel(int needed, int committed, String feature, String advice) {
-        return new Refusal(
-                Kind.REFUSED,
-                RefusalCode.FEATURE_LEVEL,
-                feature + " needs feature level " + needed + ", and the coordinators are at level " + committed + "; "
-                        + advice);
-    }
 }

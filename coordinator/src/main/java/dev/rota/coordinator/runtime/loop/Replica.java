@@ -45,6 +45,10 @@ public final class Replica implements Journal.Listener {
     /** The append that raises the feature level; guarded by {@code pending}. */
     private CompletableFuture<?> activation = CompletableFuture.completedFuture(null);
 
+    /** Completes once the journal has a feature level at which this release decides. */
+    private final CompletableFuture<Void> writable = new CompletableFuture<>();
+
+    private volatile Optional<Refusal> obstacle = Optional.empty();
     private volatile JournalState committed = JournalState.empty();
     private volatile long leadsTerm;
     private volatile Measurements measurements = Measurements.NONE;
@@ -111,7 +115,7 @@ public final class Replica implements Journal.Listener {
     /** The state once all pending records are committed. Empty while that is unknown: ask again after {@link #quiet()}. */
     public Optional<CoordinatorState> tip() {
         synchronized (pending) {
-            return speculationInvalid || !activation.isDone() ? Optional.empty() : Optional.of(newest().state());
+            return writable.isDone() && mayAppend() ? Optional.of(newest().state()) : Optional.empty();
         }
     }
 
@@ -135,10 +139,29 @@ public final class Replica implements Journal.Listener {
                                 "the state changed while the request was being processed; try again"));
     }
 
-    /** Raises the feature level if every coordinator supports a higher one. Nothing is decided until that append has ended. */
+    /** Completes, on the journal's thread, once the journal has a feature level at which this release decides. */
+    public CompletableFuture<Void> writable() {
+        return writable;
+    }
+
+    /** Why the journal is not {@link #writable}, if waiting does not help. */
+    Optional<Refusal> obstacle() {
+        return writable.isDone() ? Optional.empty() : obstacle;
+    }
+
+    /**
+     * Raises the feature level to what every coordinator supports. An older journal first gets the level of the previous release, for which
+     * only the connected coordinators count. Nothing is decided until that append has ended.
+     */
     public void raiseFeatureLevel(CoordinatorMembers members) {
-        int level = featureLevel() < FeatureLevel.SUPPORTED ? members.commonLevel() : 0;
-        if (level >= FeatureLevel.OUTCOMES && level > featureLevel() && tip().isPresent()) {
+        if (featureLevel() == FeatureLevel.SUPPORTED) {
+            return;
+        }
+        obstacle = members.incompatibleMember();
+        boolean newInstallation = state().equals(CoordinatorState.empty());
+        boolean compatible = obstacle.isEmpty() && (newInstallation || members.allConnectedHaveReported());
+        int level = Math.max(members.commonLevel(), compatible ? FeatureLevel.PREVIOUS : 0);
+        if (level >= FeatureLevel.PREVIOUS && level > featureLevel() && mayAppend()) {
             CompletableFuture<?> appended = journal.append(JournalState.activation(level))
                     .toCompletableFuture()
                     .whenComplete((index, failure) -> {
@@ -153,6 +176,12 @@ public final class Replica implements Journal.Listener {
             synchronized (pending) {
                 activation = appended;
             }
+        }
+    }
+
+    private boolean mayAppend() {
+        synchronized (pending) {
+            return activation.isDone() && !speculationInvalid;
         }
     }
 
@@ -198,10 +227,13 @@ public final class Replica implements Journal.Listener {
         return p.speculative.outcome();
     }
 
-    /** Completes, normally or not, when all appends that are pending now have ended. */
+    /** Completes, normally or not, when the journal is writable and all appends that are pending now have ended. */
     public CompletableFuture<?> quiet() {
         synchronized (pending) {
             Proposal last = pending.peekLast();
+            if (!writable.isDone()) {
+                return writable;
+            }
             if (!activation.isDone()) {
                 return activation;
             }
@@ -216,10 +248,17 @@ public final class Replica implements Journal.Listener {
         JournalState.Applied applied = own.map(
                         f -> new JournalState.Applied(f.decision.next(), Optional.of(f.entry), Optional.empty()))
                 .orElseGet(() -> apply(before, index, bytes));
-        committed = applied.next();
+        advance(applied.next());
         applied.skipped().ifPresent(why -> LOG.warn("journal record {} has no effect: {}", index, why));
         applied.cause().ifPresent(entry -> changes.applied(index, entry, before.state(), state()));
         observers.forEach(Runnable::run);
+    }
+
+    private void advance(JournalState next) {
+        committed = next;
+        if (next.featureLevel() >= FeatureLevel.PREVIOUS) {
+            writable.complete(null);
+        }
     }
 
     /** Reports the commits of this member's proposals from now on. Thread-safe. */
@@ -264,7 +303,7 @@ public final class Replica implements Journal.Listener {
 
     @Override
     public void restore(byte[] snapshot) {
-        committed = JournalState.restore(snapshot);
+        advance(JournalState.restore(snapshot));
         observers.forEach(Runnable::run);
     }
 

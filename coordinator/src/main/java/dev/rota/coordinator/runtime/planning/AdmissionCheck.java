@@ -1,7 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -29,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -47,7 +45,6 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
     private final PlanSurveys surveys;
     private final NodeRechecks rechecks;
     private final Function<Plan, CalendarAdmission> calendar;
-    private final IntSupplier featureLevel;
 
     public AdmissionCheck(
             StateReader state,
@@ -55,9 +52,7 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
             PlanRequirements requirements,
             PlanSurveys surveys,
             NodeRechecks rechecks,
-            Function<Plan, CalendarAdmission> calendar,
-            IntSupplier featureLevel) {
-        this.featureLevel = featureLevel;
+            Function<Plan, CalendarAdmission> calendar) {
         this.state = state;
         this.config = config;
         this.requirements = requirements;
@@ -223,8 +218,6 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
 
     /** A rollout of another cluster on the same hosts needs no operator, so a client should keep following. */
     private boolean endsByItself(PlanRequirement unmet) {
-        return unmet.kind() == Kind.HOSTS
-                && RefusalCode.CLUSTER_BUSY.matches(unmet.code())
-                && featureLevel.getAsInt() >= FeatureLevel.URGENT_WORK;
+        return unmet.kind() == Kind.HOSTS && RefusalCode.CLUSTER_BUSY.matches(unmet.code());
     }
 }

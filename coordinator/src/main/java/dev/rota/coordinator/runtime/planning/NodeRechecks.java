@@ -1,7 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.Phase;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
@@ -210,12 +209,11 @@ public final class NodeRechecks implements StepAdmission {
 
     @Override
     public boolean admits(String rolloutId, String node, Predicate<String> inProgress) {
-        return replica.featureLevel() < FeatureLevel.OUTCOMES
-                || changes.speculativeState(rolloutId)
-                        .filter(r -> checkedPhase(r, node)
-                                .map(phase -> admits(r, node, phase, inProgress))
-                                .orElse(!(r.node(node) instanceof NodeState.Stuck)))
-                        .isPresent();
+        return changes.speculativeState(rolloutId)
+                .filter(r -> checkedPhase(r, node)
+                        .map(phase -> admits(r, node, phase, inProgress))
+                        .orElse(!(r.node(node) instanceof NodeState.Stuck)))
+                .isPresent();
     }
 
     private static Optional<Phase> checkedPhase(RolloutState r, String node) {

@@ -2,13 +2,9 @@ package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.PlanCodec;
-import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release;
-import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Survey;
@@ -65,8 +61,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
-import java.util.stream.Collectors;
 
 /** Creates plans: observes the cluster, runs the planner off the event loop and stores the result. Thread-safe. */
 public final class PlanCreation {
@@ -85,7 +79,6 @@ public final class PlanCreation {
     private final Clock clock;
     private final Function<String, NoteSource> notes;
     private final Executor planning;
-    private final IntSupplier featureLevel;
 
     public PlanCreation(
             StateReader state,
@@ -101,8 +94,7 @@ public final class PlanCreation {
             BiConsumer<Plan, ClusterObserver.Report> stored,
             Clock clock,
             Function<String, NoteSource> notes,
-            Executor planning,
-            IntSupplier featureLevel) {
+            Executor planning) {
         this.state = state;
         this.config = config;
         this.revisions = revisions;
@@ -117,7 +109,6 @@ public final class PlanCreation {
         this.clock = clock;
         this.notes = notes;
         this.planning = planning;
-        this.featureLevel = featureLevel;
     }
 
     /** Makes a plan from fresh observations. A dry run is not stored, and is allowed during a rollout. */
@@ -240,24 +231,13 @@ public final class PlanCreation {
         CoordinatorState s = state.get();
         Recipe recipe = revisions.product(cluster);
         preconditions.recipesMatch(cluster, recipe.digest());
-        if (kind.kind() == OperationKind.RECONFIGURE) {
-            requireLevel(FeatureLevel.RECONFIGURATION, "a reconfiguration");
-        }
-        if (kind.kind() == OperationKind.BACKUP) {
-            requireLevel(FeatureLevel.BACKUPS, "a backup");
-        }
-        if (request.operation() instanceof OperationRequest.Rejoin) {
-            requireLevel(FeatureLevel.REJOIN, "nodes that rejoin");
-        }
         ClusterChecks checks = config.checks(cluster.name());
         Instant now = clock.now();
         Map<String, Version> recorded = new TreeMap<>();
         cluster.nodeNames()
                 .forEach(n -> Optional.ofNullable(s.clusterFacts().recorded().get(n))
                         .ifPresent(r -> recorded.put(n, r.version())));
-        // An older coordinator knows neither the early return nor the option against it.
-        boolean returnsEarly = featureLevel.getAsInt() >= FeatureLevel.EARLY_RETURN;
-        RolloutOptions options = request.options().withRestores(restores(request, kind, recipe, seen));
+        RolloutOptions options = request.options().withRestores(restores(request, kind, recipe));
         PlanResult result = DataRules.guarding(new AvailabilityPlanner(kind.planner(s)))
                 .plan(
                         new PlanInputs(
@@ -278,13 +258,12 @@ public final class PlanCreation {
                                         checks.metricPolicy()),
                                 recorded,
                                 List.of(),
-                                Optional.of(s.registry().reviews())
-                                        .filter(reviews -> featureLevel.getAsInt() >= FeatureLevel.OUTCOMES),
+                                Optional.of(s.registry().reviews()),
                                 UrgentWork.overtaken(s, request)
                                         .map(waiting -> DataRecords.during(s, waiting))
                                         .orElseGet(() -> DataRecords.of(s, cluster.name())),
                                 RolloutHistory.staleBackups(s, cluster.name())),
-                        request.with(returnsEarly ? options : options.withWatchDrained(true)));
+                        request.with(options));
         if (result instanceof PlanResult.Refused no) {
             throw new FetchAdvice(config.releases(), recipe)
                     .addedTo(preconditions.refusal(no, cluster, seen.nodes()), request);
@@ -294,11 +273,9 @@ public final class PlanCreation {
                 seen.nodes(),
                 s.registry().acceptedData(cluster.name()),
                 id -> s.rollout(id).map(rollout -> rollout.plan()));
-        Plan storable = planned.with(planned.options().withWatchDrained(options.watchDrained()));
-        Plan asking = AddOnWarnings.added(ConfirmedSteps.removed(storable, recipe, s), seen.nodes());
+        Plan asking = AddOnWarnings.added(ConfirmedSteps.removed(planned, recipe, s), seen.nodes());
         Plan laidOut = TurnCommandLayout.added(asking, preconditions::timeLimit);
         if (!laidOut.options().commands().isEmpty()) {
-            requireLevel(FeatureLevel.COMMANDS, "commands in its turns");
             preconditions.hasCommands(laidOut);
         }
         Plan made = withUntested(
@@ -306,42 +283,18 @@ public final class PlanCreation {
                 recipe,
                 seen);
         PlanPreconditions.notReplaced(s, made);
-        Plan tested = SmokeBaseline.planned(
-                made, seen.nodes(), made.rollbackOf().flatMap(s::rollout), featureLevel.getAsInt());
+        Plan tested =
+                SmokeBaseline.planned(made, seen.nodes(), made.rollbackOf().flatMap(s::rollout));
         Plan plan = PlanCodec.address(bindings.bound(tested, cluster));
-        if (plan.monitoringPolicy().metrics().isPresent()) {
-            requireLevel(FeatureLevel.OUTCOMES, "the metric gates of cluster " + cluster.name());
-        }
-        if (recipe.grouped() || !plan.safeguards().neighbours().isEmpty()) {
-            requireLevel(FeatureLevel.GROUPS, "the roles, shards or shared hosts of cluster " + cluster.name());
-        }
         // Fills the cache, so that the check on the loop need not expand recurrence rules.
         plan.options().binding().ifPresent(binding -> forecasts.of(plan));
         return plan;
     }
 
-    private Plan withCopies(Plan plan) throws Refusal {
-        Optional<CopyPolicy> policy = config.copies(plan.cluster());
-        List<String> nodes = CopyLayout.candidates(plan);
-        if (policy.isEmpty() || nodes.isEmpty()) {
-            return plan;
-        }
-        requireLevel(FeatureLevel.BACKUPS, "copies of its backups");
-        Map<Boolean, List<String>> able =
-                nodes.stream().collect(Collectors.partitioningBy(preconditions::copiesBackups));
-        List<String> unable = able.getOrDefault(false, List.of());
-        String obstacle = "the agent of " + NameLists.text(unable) + " is too old to copy backups";
-        if (!unable.isEmpty() && policy.get().required()) {
-            throw new Refusal(
-                    Refusal.Kind.REFUSED,
-                    RefusalCode.COPY_UNSUPPORTED,
-                    "cluster " + plan.cluster() + " requires copies, but " + obstacle + "; upgrade it first");
-        }
-        return CopyLayout.added(plan, able.getOrDefault(true, List.of()))
-                .withWarnings(unable.isEmpty() ? List.of() : List.of(obstacle));
+    private Plan withCopies(Plan plan) {
+        return config.copies(plan.cluster()).isPresent() ? CopyLayout.added(plan) : plan;
     }
 
-    /** An older coordinator would drop the field, so below its level the sentence is a warning. */
     private Plan withUntested(Plan plan, Recipe recipe, ClusterObserver.Report seen) {
         // A failure on a node that rejoins is not tolerated, so its logins are tested.
         List<NodeObservation> nodes = seen.nodes().values().stream()
@@ -349,20 +302,14 @@ public final class PlanCreation {
                 .toList();
         return LoginCoverage.untested(recipe, plan.cluster(), nodes)
                 .filter(any -> !plan.operation().onlyCompensates())
-                .map(sentence -> featureLevel.getAsInt() < FeatureLevel.COMMANDS
-                        ? plan.withWarnings(List.of(sentence))
-                        : plan.withOversight(plan.monitoringPolicy().withUntested(sentence)))
+                .map(sentence -> plan.withOversight(plan.monitoringPolicy().withUntested(sentence)))
                 .orElse(plan);
     }
 
-    private RestorePolicy restores(
-            PlanRequest request, PlannerFactory.Prepared kind, Recipe recipe, ClusterObserver.Report seen) {
+    private RestorePolicy restores(PlanRequest request, PlannerFactory.Prepared kind, Recipe recipe) {
         boolean mayRestore = Set.of(OperationKind.UPGRADE, OperationKind.ROLLBACK, OperationKind.RESTORE)
                 .contains(kind.kind());
-        boolean supported = featureLevel.getAsInt() >= FeatureLevel.GUARDED_RESTORES
-                && seen.nodes().values().stream()
-                        .allMatch(o -> o.survey().flatMap(Survey::backups).isPresent());
-        if (!mayRestore || !supported) {
+        if (!mayRestore) {
             return RestorePolicy.UNGUARDED;
         }
         boolean discards = (request.operation() instanceof OperationRequest.Rollback rollback
@@ -370,16 +317,6 @@ public final class PlanCreation {
                 || (request.operation() instanceof OperationRequest.Restore restore
                         && restore.loss().now());
         return discards ? RestorePolicy.DISCARD : RestorePolicy.of(recipe);
-    }
-
-    private void requireLevel(int level, String features) throws Refusal {
-        if (featureLevel.getAsInt() < level) {
-            throw Refusal.belowLevel(
-                    level,
-                    featureLevel.getAsInt(),
-                    "a plan with " + features,
-                    "upgrade and start every coordinator ('rota coordinators list')");
-        }
     }
 
     private Plan store(String requestId, PlanRequest request, Plan plan, ClusterObserver.Report seen) throws Refusal {

@@ -163,10 +163,6 @@ public final class PlanPreconditions {
         }
     }
 
-    boolean copiesBackups(String node) {
-        return agents.node(node).copiesBackups();
-    }
-
     /** The time limit of a command on a node; zero if the node lacks it, which {@link #hasCommands} refuses. */
     Duration timeLimit(String node, String command) {
         return Duration.ofMillis(agents.node(node)

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.Phase;
 import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -8,7 +7,6 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.RecipeStatus;
-import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.engine.Engine;
@@ -260,7 +258,6 @@ public final class RolloutCommands {
 
     private void require(RolloutState rollout, Event event, Map<String, NodeObservation> view) throws Refusal {
         requireRecipe(rollout, event);
-        requireUnconvertedData(rollout, event);
         requireUnchanged(rollout, event, view);
     }
 
@@ -276,23 +273,6 @@ public final class RolloutCommands {
                     "recipe " + rollout.plan().product() + " has changed since rollout " + rollout.id()
                             + " was planned; an admin can continue with 'rota rollouts adopt-recipe " + rollout.id()
                             + " --reason TEXT'");
-        }
-    }
-
-    /** Refuses to return nodes to a release that cannot use the cluster's data any more. Below feature level 9, the engine knows only the plan. */
-    private void requireUnconvertedData(RolloutState rollout, Event event) throws Refusal {
-        Plan plan = rollout.plan();
-        boolean rollsBack = event instanceof Event.Controlled c
-                && (c.control() == Event.Control.ROLLBACK || c.control() == Event.Control.ROLLBACK_ALL);
-        if (!rollsBack
-                || rollout.status().ended()
-                || plan.members().stream().noneMatch(m -> rollout.begun(m.node(), Phase.START))) {
-            return;
-        }
-        Optional<String> hazard =
-                new MissedHazards(config.recipes().find(plan.product()), state.get()).of(plan, rollout.hop());
-        if (hazard.isPresent()) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NO_WAY_BACK, hazard.get());
         }
     }
 

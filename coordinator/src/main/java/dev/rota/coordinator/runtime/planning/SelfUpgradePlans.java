@@ -70,7 +70,7 @@ public final class SelfUpgradePlans {
     /** Makes a plan. The release is looked up last, so that a client can learn every other refusal before it uploads one. */
     public CompletableFuture<Plan> plan(String requestId, SelfUpgradeRequest request, String by) {
         return proposer.prepare(() -> repeated(requestId), () -> {
-            requireSupport();
+            requireVacantName();
             Inventory inventory = config.inventory();
             List<String> nodes = inventory.clusters().stream()
                     .flatMap(c -> c.nodeNames().stream())
@@ -86,8 +86,7 @@ public final class SelfUpgradePlans {
         });
     }
 
-    private void requireSupport() throws Refusal {
-        members.requireCurrentLevel("a self-upgrade");
+    private void requireVacantName() throws Refusal {
         if (state.get().inventory().cluster(Operation.SelfUpgrade.CLUSTER).isPresent()) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
@@ -20,29 +19,23 @@ final class SmokeBaseline {
 
     private SmokeBaseline() {}
 
-    /** Adds the tests that a survey has found. Older coordinators would drop the gates, so below their level the plan only warns. */
-    static Plan planned(
-            Plan made, Map<String, NodeObservation> survey, Optional<RolloutState> origin, int featureLevel) {
+    /** Adds the tests that a survey has found. */
+    static Plan planned(Plan made, Map<String, NodeObservation> survey, Optional<RolloutState> origin) {
         List<String> tests = survey.values().stream()
                 .flatMap(o -> o.smoke().stream())
                 .flatMap(report -> report.tests().stream())
                 .distinct()
                 .limit(MAX_NAMES)
                 .toList();
-        Plan plan = withCensus(made, survey, origin, featureLevel);
+        Plan plan = withCensus(made, survey, origin);
         if (tests.isEmpty() && !plan.monitoringPolicy().takesCensus()) {
             return plan;
         }
-        return featureLevel < FeatureLevel.SMOKE_TESTS
-                ? plan.withWarnings(
-                        List.of("no smoke test will run: they need feature level " + FeatureLevel.SMOKE_TESTS
-                                + ", so upgrade and start every coordinator ('rota coordinators list')"))
-                : plan.withOversight(plan.monitoringPolicy().withSmokeTests(tests, failures(plan, survey, origin)));
+        return plan.withOversight(plan.monitoringPolicy().withSmokeTests(tests, failures(plan, survey, origin)));
     }
 
     /** A query that failed may work by the time of the turn, and the nodes of a rollback may all be down. */
-    private static Plan withCensus(
-            Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin, int featureLevel) {
+    private static Plan withCensus(Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin) {
         Stream<String> surveyed = survey.values().stream()
                 .flatMap(o -> Stream.concat(
                         o.census().keySet().stream(), o.smoke().stream().flatMap(SmokeReport::failedCensus)));
@@ -53,9 +46,6 @@ final class SmokeBaseline {
                 .toList();
         if (titles.isEmpty() || plan.operation().onlyCompensates()) {
             return plan;
-        } else if (featureLevel < FeatureLevel.CENSUS) {
-            return plan.withWarnings(List.of("no census will be compared: it needs feature level " + FeatureLevel.CENSUS
-                    + ", so upgrade and start every coordinator ('rota coordinators list')"));
         }
         return plan.withOversight(plan.monitoringPolicy().withCensus(titles))
                 .withWarnings(

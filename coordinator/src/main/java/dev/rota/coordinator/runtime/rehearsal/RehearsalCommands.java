@@ -73,7 +73,6 @@ public final class RehearsalCommands {
      */
     public CompletableFuture<Rehearsal> start(String requestId, String planRef, String node, String by) {
         return proposer.prepare(() -> repeated(requestId), () -> {
-            members.requireCurrentLevel("a rehearsal");
             if (config.inventory().cluster(planRef).isPresent()) {
                 throw new Refusal(
                         Refusal.Kind.USAGE,

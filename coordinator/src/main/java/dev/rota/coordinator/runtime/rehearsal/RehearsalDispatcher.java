@@ -140,7 +140,7 @@ public final class RehearsalDispatcher {
     public void result(String node, RehearsalResult result) {
         running(node, result.getId())
                 .ifPresent(found -> end(found, r -> {
-                    RehearsalReport report = RehearsalMessages.report(r, result, replica.featureLevel(), records.now());
+                    RehearsalReport report = RehearsalMessages.report(r, result, records.now());
                     return disturbance(r)
                             .filter(d -> report.outcome() == RehearsalReport.Outcome.FAILED)
                             .or(() -> Optional.of(report));

@@ -2,7 +2,6 @@ package dev.rota.coordinator.runtime.rehearsal;
 
 import dev.rota.contract.Text;
 import dev.rota.contract.Values;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Builds the request for an agent, and cuts its answers to the size that the journal keeps. */
 final class RehearsalMessages {
@@ -82,7 +80,7 @@ final class RehearsalMessages {
                 + (p.getAction().isEmpty() ? "" : ": " + Text.prefix(p.getAction(), LINE));
     }
 
-    static RehearsalReport report(Rehearsal rehearsal, RehearsalResult r, int featureLevel, Instant at) {
+    static RehearsalReport report(Rehearsal rehearsal, RehearsalResult r, Instant at) {
         int hops = rehearsal.hops().size();
         if (r.getOutcome() == RehearsalOutcome.REHEARSAL_OUTCOME_PASSED && r.getHopsCount() != hops) {
             return RehearsalReport.interrupted(
@@ -90,14 +88,6 @@ final class RehearsalMessages {
                     "the agent reported a pass for " + r.getHopsCount() + " of " + hops + " hops",
                     at);
         }
-        // Older coordinators would drop this answer, so the message has its finding.
-        boolean storesIntact = featureLevel >= FeatureLevel.REHEARSED_CENSUS;
-        String message = r.getHopsList().stream()
-                .map(RehearsedHop::getIntact)
-                .filter(a -> !storesIntact && a.getVerdict().equals("no"))
-                .map(a -> "but " + a.getCause())
-                .findFirst()
-                .orElse(r.getMessage());
         return new RehearsalReport(
                 switch (r.getOutcome()) {
                     case REHEARSAL_OUTCOME_PASSED -> Outcome.PASSED;
@@ -107,7 +97,7 @@ final class RehearsalMessages {
                         Outcome.INTERRUPTED;
                 },
                 Text.prefix(r.getCode(), NAME),
-                Text.prefix(message, SENTENCE),
+                Text.prefix(r.getMessage(), SENTENCE),
                 Text.prefix(r.getFailedStage(), NAME),
                 Text.prefix(r.getOutputTail(), OUTPUT),
                 r.getRestored(),
@@ -115,10 +105,6 @@ final class RehearsalMessages {
                 duration(r.getRestoreMs()),
                 r.getHopsList().stream()
                         .limit(hops)
-                        .map(hop -> featureLevel < FeatureLevel.SMOKE_TESTS ? withoutAnswers(hop) : hop)
-                        .map(hop -> storesIntact
-                                ? hop
-                                : hop.toBuilder().clearIntact().build())
                         .map(hop -> result(hop, MAX_CHANGES / hops))
                         .toList(),
                 r.getLeftOutList().stream()
@@ -154,21 +140,6 @@ final class RehearsalMessages {
 
     private static Answer answer(RehearsalAnswer a) {
         return Answer.of(a.getVerdict(), Text.prefix(a.getCause(), LINE));
-    }
-
-    /** Older coordinators would drop the answers. They know a breaking schema change, which is at least as strict as a "no". */
-    private static RehearsedHop withoutAnswers(RehearsedHop hop) {
-        RehearsedHop.Builder b = hop.toBuilder().clearTogether().clearRollback();
-        Stream.of(answer(hop.getTogether()), answer(hop.getRollback()))
-                .filter(a -> a.verdict() == RehearsalReport.Verdict.NO)
-                .limit(1)
-                .forEach(a -> b.setSchemaCompared(true)
-                        .addSchemaChangesBuilder()
-                        .setStore("copy")
-                        .setObject("data")
-                        .setChange(a.cause())
-                        .setBreaksOldNodes(true));
-        return b.build();
     }
 
     private static Duration duration(long unsignedMillis) {

@@ -2,7 +2,6 @@ package dev.rota.coordinator.runtime.release;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
@@ -121,7 +120,7 @@ public final class PolicyRunner {
 
     /** Call on every member. */
     public void tick() {
-        if (!members.leads() || members.featureLevel() < FeatureLevel.RELEASE_CHECKS) {
+        if (!members.leads()) {
             leadsSince = Optional.empty();
             return;
         }

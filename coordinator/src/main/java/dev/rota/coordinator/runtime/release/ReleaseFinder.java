@@ -146,7 +146,7 @@ public final class ReleaseFinder {
                         + list.getProblemsList().stream()
                                 .filter(p -> !RefusalCode.NO_MODULES.matches(list.getCode()))
                                 .findFirst()
-                                .orElse("its agent is too old to find releases"));
+                                .orElse("its agent reported no source"));
             }
             if (!describe(list.getOrigin()).equals(describe(first))) {
                 throw unavailable("the nodes have different sources: " + answers.firstKey() + " has " + describe(first)

@@ -1,7 +1,6 @@
 package dev.rota.coordinator.runtime.release;
 
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.catalogue.ObservedReleases;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.catalogue.ReleaseRecords;
@@ -82,7 +81,7 @@ public final class ReleaseMonitor {
                 counts.remove(cluster.name());
                 cluster.nodeNames()
                         .forEach(node -> agents.node(node).observation().ifPresent(o -> outdated.put(node, o)));
-            } else if (members.featureLevel() >= FeatureLevel.RELEASE_RECORDS && !saving.contains(cluster.name())) {
+            } else if (!saving.contains(cluster.name())) {
                 List<Duration> trials = config.releases().policies().values().stream()
                         .flatMap(p -> p.after().stream())
                         .filter(t -> t.cluster().equals(cluster.name()))

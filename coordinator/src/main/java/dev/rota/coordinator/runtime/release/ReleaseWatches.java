@@ -4,7 +4,6 @@ import com.google.common.collect.Lists;
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Text;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.ObservedReleases;
@@ -163,7 +162,7 @@ public final class ReleaseWatches {
             Registry registry = state.get().registry();
             ReleaseRecords changed = change.apply(registry.releases())
                     .only(name -> config.inventory().cluster(name).isPresent());
-            if (members.featureLevel() >= FeatureLevel.RELEASE_RECORDS && !changed.equals(registry.releases())) {
+            if (!changed.equals(registry.releases())) {
                 proposer.propose(new Entry.RegistryChanged("", cluster.name(), registry.withReleases(changed)));
             }
             return changed;

@@ -2,7 +2,6 @@ package dev.rota.coordinator.runtime.review;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -156,10 +155,7 @@ public final class ReviewPolicy {
                             + " --again REASON'");
         }
         if (plan.rollbackOf().isEmpty() && plan.evidence().review().isEmpty()) {
-            throw refusal(
-                    plan,
-                    "this plan was made before every coordinator supported reviews; make a new plan once"
-                            + " 'rota coordinators list' shows feature level " + FeatureLevel.OUTCOMES);
+            throw refusal(plan, "this plan was made by a release of Rota without reviews; make a new plan");
         }
         List<PlannedReview> open = unreviewed(plan);
         if (!open.isEmpty()) {

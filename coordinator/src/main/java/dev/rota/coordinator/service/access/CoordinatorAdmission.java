@@ -1,7 +1,6 @@
 package dev.rota.coordinator.service.access;
 
 import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -10,6 +9,7 @@ import dev.rota.coordinator.security.Names;
 import dev.rota.coordinator.service.request.Requests;
 import dev.rota.wire.enrollment.v1.CoordinatorSetup;
 import dev.rota.wire.enrollment.v1.JoiningCoordinator;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Decides whether a coordinator may join, and makes room for it. */
@@ -32,9 +32,8 @@ public final class CoordinatorAdmission {
         this.host = host;
     }
 
-    /** Refuses a name whose coordinator is connected, and a journal that cannot store the token. */
+    /** Refuses a name whose coordinator is connected. */
     void requireVacant(String name) throws Refusal {
-        members.requireLevel(FeatureLevel.COORDINATOR_TOKENS, "a token for a coordinator");
         if (members.find(name).filter(Journal.Member::connected).isPresent()) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
@@ -50,11 +49,9 @@ public final class CoordinatorAdmission {
 
     CoordinatorSetup prepare(String name, JoiningCoordinator joining) throws Refusal {
         requireVacant(name);
-        if (joining.getFeatureLevel() < members.featureLevel()) {
-            throw new Refusal(
-                    Refusal.Kind.REFUSED,
-                    RefusalCode.FEATURE_LEVEL,
-                    "this host's version of Rota is older than the coordinators'; upgrade it first");
+        Optional<Refusal> incompatible = members.incompatibility("this host's coordinator", joining.getFeatureLevel());
+        if (incompatible.isPresent()) {
+            throw incompatible.get();
         }
         if (joining.getHostsCount() > MAX_HOSTS
                 || !joining.getHostsList().stream().allMatch(Names::isHost)) {

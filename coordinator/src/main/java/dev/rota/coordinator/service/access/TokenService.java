@@ -2,7 +2,6 @@ package dev.rota.coordinator.service.access;
 
 import dev.rota.contract.Recipe;
 import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.JoinToken;
@@ -206,9 +205,6 @@ public final class TokenService {
     }
 
     private RoleGrant grant(Role role, List<String> clusters) throws Refusal {
-        if (!clusters.isEmpty()) {
-            gate.requireLevel(FeatureLevel.TEAMS, "a role that is limited to clusters");
-        }
         for (String cluster : clusters) {
             gate.requireCluster(cluster);
         }

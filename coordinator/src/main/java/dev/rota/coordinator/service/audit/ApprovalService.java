@@ -1,6 +1,5 @@
 package dev.rota.coordinator.service.audit;
 
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.runtime.approval.ApprovalCommands;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
@@ -37,7 +36,6 @@ public final class ApprovalService {
         return gate.call(caller, Role.OPERATOR, rights -> rights.changePlan(q.getPlanId()), by -> {
             Requests.requestId(q.getRequestId());
             String reason = Requests.reason(q.getReason(), "a rejection");
-            gate.requireLevel(FeatureLevel.REJECTIONS, "rejecting a plan");
             return gate.respond(approvals.reject(q.getPlanId(), by, reason), plan -> plans.view(plan, false));
         });
     }

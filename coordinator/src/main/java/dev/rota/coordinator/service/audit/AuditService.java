@@ -57,7 +57,6 @@ public final class AuditService {
                 throw Requests.usage("at most " + MAX_LIMIT + " audit events can be listed in one request");
             }
             gate.requireLeader();
-            members.requireCurrentLevel("the audit log");
             return recorder.flush()
                     .thenApply(done -> true)
                     .completeOnTimeout(false, FLUSH_SECONDS, TimeUnit.SECONDS)

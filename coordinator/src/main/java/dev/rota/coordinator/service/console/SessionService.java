@@ -84,7 +84,6 @@ public final class SessionService {
                         "coordinator " + members.own() + " serves no console; add 'web: {listen: HOST:PORT}' to its"
                                 + " configuration and restart it");
             }
-            members.requireCurrentLevel("the console");
             ConsoleSession link = session(q.getTokenSha256(), certificate, LINK_LIFETIME);
             return gate.respond(
                     proposer.submit(() -> add(q.getRequestId(), link)),
@@ -144,7 +143,6 @@ public final class SessionService {
         String key = secret();
         String cookie = key + "." + secret();
         return change(() -> {
-            members.requireLevel(FeatureLevel.TEAMS, "signing in through an identity provider");
             Instant now = clock.now().truncatedTo(ChronoUnit.MILLIS);
             Principal operator = Principal.operator(name(person));
             Registry registry = keepsAccounts()

@@ -2,7 +2,6 @@ package dev.rota.coordinator.service.review;
 
 import dev.rota.contract.RefusalCode;
 import dev.rota.contract.Version;
-import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.domain.review.ReviewFacts;
@@ -48,9 +47,7 @@ public final class ReviewService {
     public CompletableFuture<ReleaseReview> get(Identity caller, GetReviewRequest q) {
         return gate.read(caller, rights -> rights.readProduct(q.getProduct()), () -> {
             ReviewFacts facts = facts(q.getAssumeList());
-            return view(
-                    q.getProduct(),
-                    read(q.getProduct(), q.getFrom(), q.getVersion(), storesFacts() ? facts : ReviewFacts.NONE));
+            return view(q.getProduct(), read(q.getProduct(), q.getFrom(), q.getVersion(), facts));
         });
     }
 
@@ -58,7 +55,6 @@ public final class ReviewService {
         return gate.call(caller, Role.OPERATOR, rights -> rights.changeProduct(q.getProduct()), by -> {
             NotesReview.Verdict verdict = verdict(q);
             gate.requireLeader();
-            members.requireCurrentLevel("recording a review");
             boolean admin = caller instanceof Identity.Operator operator
                     && operator.role().includes(Role.ADMIN);
             return gate.read(caller, Requirement.NONE, () -> unchanged(q)).thenCompose(reading -> {
@@ -94,13 +90,6 @@ public final class ReviewService {
 
     private ReviewReading unchanged(RecordReviewRequest q) throws Refusal {
         ReviewReading reading = read(q.getProduct(), q.getFrom(), q.getVersion(), facts(q.getAssumeList()));
-        if (!storesFacts() && !reading.facts().equals(ReviewFacts.NONE)) {
-            throw Refusal.belowLevel(
-                    FeatureLevel.REVIEW_FACTS,
-                    members.featureLevel(),
-                    "a verdict on a filtered list",
-                    "review the notes without --assume");
-        }
         if (!reading.digest().startsWith(q.getDigest())) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
@@ -118,10 +107,6 @@ public final class ReviewService {
 
     private ReleaseReview view(String product, ReviewReading reading) {
         return ReviewViews.of(product, reading, state.get().registry().reviews());
-    }
-
-    private boolean storesFacts() {
-        return members.featureLevel() >= FeatureLevel.REVIEW_FACTS;
     }
 
     private static ReviewFacts facts(List<String> pairs) throws Refusal {

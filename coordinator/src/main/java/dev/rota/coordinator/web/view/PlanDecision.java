@@ -1,7 +1,6 @@
 package dev.rota.coordinator.web.view;
 
 import dev.rota.coordinator.domain.NameLists;
-import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.Hop;
@@ -35,7 +34,7 @@ public final class PlanDecision {
     /** Every citation that the page shows in its note. */
     public static Stream<Citation> citations(Plan plan) {
         return Stream.of(
-                        PlanSummary.hops(plan).stream()
+                        plan.getHopsList().stream()
                                 .flatMap(hop -> hop.getReasonsList().stream())
                                 .map(Reason::getCited),
                         plan.getReviewList().stream().flatMap(review -> top(review).stream()),

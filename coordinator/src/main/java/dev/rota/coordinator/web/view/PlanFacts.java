@@ -47,7 +47,7 @@ public final class PlanFacts {
         PlanFacts f = new PlanFacts(plan);
         f.changes();
         f.monitoring(plan.getOversight());
-        PlanSummary.hops(plan).forEach(f::hop);
+        plan.getHopsList().forEach(f::hop);
         f.each(
                 "Order",
                 plan.getOrderList(),
@@ -104,7 +104,7 @@ public final class PlanFacts {
         add("Census", PlanSummary.census(plan));
         add("Commands", PlanSummary.turnCommands(plan));
         add("On failure", PlanSummary.failure(plan));
-        if (PlanSummary.hops(plan).stream().anyMatch(hop -> hop.getMode().equals("soft"))) {
+        if (plan.getHopsList().stream().anyMatch(hop -> hop.getMode().equals("soft"))) {
             add("Turns", PlanSummary.bounds(plan));
             add("Turns", plan.getOkToStop() ? "the product must agree to each stop" : "");
         }

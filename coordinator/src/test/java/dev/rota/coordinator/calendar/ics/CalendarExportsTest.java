@@ -4,12 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.coordinator.calendar.Opening;
 import dev.rota.coordinator.calendar.Openings;
-import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.calendar.Scope;
 import dev.rota.coordinator.domain.calendar.Window;
-import dev.rota.coordinator.ledger.CoordinatorStateMachine;
-import dev.rota.coordinator.ledger.Entry;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -194,14 +191,7 @@ class CalendarExportsTest {
                 .changes()
                 .get(0)
                 .what();
-        Entry entry = new Entry.CalendarChanged("q", List.of(new Entry.WindowAdded("", window)));
-
-        var oldFormat = JournalState.empty()
-                .decide(entry, CoordinatorStateMachine::apply)
-                .outcome();
 
         assertThat(window.wholeDays()).isEqualTo(needed);
-        assertThat(oldFormat instanceof CoordinatorStateMachine.Outcome.Rejected)
-                .isEqualTo(needed);
     }
 }

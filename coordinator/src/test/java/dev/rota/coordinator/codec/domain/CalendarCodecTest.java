@@ -3,6 +3,7 @@ package dev.rota.coordinator.codec.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.coordinator.codec.EntryCodec;
+import dev.rota.coordinator.codec.RecordedHistory;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.calendar.ImportOrigin;
@@ -62,6 +63,6 @@ public class CalendarCodecTest {
 
     @Test
     void anImportIsReadAsItWasWritten() {
-        assertThat(EntryCodec.decode(EntryCodec.encode(imported()))).isEqualTo(imported());
+        assertThat(EntryCodec.decode(RecordedHistory.encode(imported()))).isEqualTo(imported());
     }
 }

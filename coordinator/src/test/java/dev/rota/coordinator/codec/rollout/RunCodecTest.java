@@ -143,7 +143,7 @@ class RunCodecTest {
     @Test
     void entriesAreReadBackAsTheyWereWritten() {
         Entry started = new Entry.RunStarted("q1", in("night", script("sunday", announce("it begins"))), "ann", AT);
-        assertThat(EntryCodec.decode(EntryCodec.encode(started))).isEqualTo(started);
+        assertThat(EntryCodec.decode(RecordedHistory.encode(started))).isEqualTo(started);
         for (RunEvent event : events()) {
             Entry.RunChanged changed = new Entry.RunChanged("", "sunday-1", 17, event);
             assertThat(reread(changed)).isEqualTo(changed);

@@ -11,6 +11,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.data.DataState;
+import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.DataRecords;
@@ -22,9 +23,10 @@ import org.junit.jupiter.api.Test;
 class DataRecordsTest {
     private final RecordedCluster c = new RecordedCluster("desk", t -> t + BACKUPS, "n1", "n2");
 
-    private JournalState journal(int level) {
-        JournalState journal =
-                JournalState.empty().apply(JournalState.activation(level)).next();
+    private JournalState journal() {
+        JournalState journal = JournalState.empty()
+                .apply(JournalState.activation(FeatureLevel.SUPPORTED))
+                .next();
         for (Entry entry : c.drive.entries()) {
             byte[] record = journal.decide(entry, CoordinatorStateMachine::apply)
                     .bytes()
@@ -35,14 +37,15 @@ class DataRecordsTest {
     }
 
     @Test
-    void level8StoresTheRecordAndLevel7DerivesTheSame() {
+    void theRecordIsStoredAndAnOlderHistoryGivesTheSame() {
         c.run(c.fullStop(NEW));
         c.abortIn(c.fullStop(NEWEST), "n2", Phase.MIGRATE);
 
-        assertThat(journal(FeatureLevel.DATA_RECORD).state().clusterFacts().data())
-                .containsExactly(Map.entry("chat", c.data()));
-        CoordinatorState older = journal(FeatureLevel.OUTCOMES).state();
-        assertThat(older.clusterFacts().data()).isEmpty();
+        assertThat(journal().state().clusterFacts().data()).containsExactly(Map.entry("chat", c.data()));
+        CoordinatorState stored = journal().state();
+        ClusterFacts facts = stored.clusterFacts();
+        CoordinatorState older = stored.withClusterFacts(new ClusterFacts(facts.leftOver(), facts.recorded()));
+
         assertThat(DataRecords.of(older, "chat")).isEqualTo(c.data());
         assertThat(c.data().node("n2").orElseThrow().awaits(DataState.Change.MIGRATION))
                 .isTrue();

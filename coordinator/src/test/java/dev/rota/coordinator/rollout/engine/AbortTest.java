@@ -3,16 +3,12 @@ package dev.rota.coordinator.rollout.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
-import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.rollout.RolloutCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
-import dev.rota.coordinator.ledger.CoordinatorStateMachine;
-import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.NodeState.Working;
@@ -96,18 +92,6 @@ class AbortTest {
             assertThat(ended.attempts()).as(name).isEqualTo(s.attempts());
             recordsStepsInProgress(name, s, ended);
         });
-    }
-
-    @Test
-    void theFrozenEngineRefusesAForcedAbortInsteadOfAbortingPlainly() {
-        Entry forced = new Entry.RolloutChanged(
-                "", Drive.ID, 1, new Event.Controlled(Control.ABORT, "ann", "n1 has died", Situation.T0));
-        assertThat(JournalState.empty()
-                        .decide(forced, CoordinatorStateMachine::apply)
-                        .outcome())
-                .isInstanceOfSatisfying(
-                        CoordinatorStateMachine.Outcome.Rejected.class,
-                        r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
     }
 
     @Test

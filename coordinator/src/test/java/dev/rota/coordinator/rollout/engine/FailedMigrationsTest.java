@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.MigrationFacts;
 import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.Mode;
@@ -115,19 +114,5 @@ class FailedMigrationsTest {
         assertThat(FailedMigrations.accepted(restored, "n1").get(0).facts().get(MigrationFacts.ACCEPTED))
                 .startsWith("ann at 2026-")
                 .endsWith(": added the column");
-    }
-
-    @Test
-    void besideOlderCoordinatorsItIsRefusedInsteadOfBecomingARetry() {
-        failWith("failed-migration: a.sh\n");
-        accept();
-        Entry acceptance = drive.entries().get(drive.entries().size() - 1);
-
-        assertThat(JournalState.empty()
-                        .decide(acceptance, CoordinatorStateMachine::apply)
-                        .outcome())
-                .isInstanceOfSatisfying(
-                        CoordinatorStateMachine.Outcome.Rejected.class,
-                        r -> assertThat(r.code()).isEqualTo(RefusalCode.FEATURE_LEVEL));
     }
 }

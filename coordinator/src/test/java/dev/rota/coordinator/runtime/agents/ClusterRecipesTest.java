@@ -18,11 +18,11 @@ import org.junit.jupiter.api.Test;
 
 class ClusterRecipesTest {
     private static final Recipes RECIPES = Recipes.load(null);
-    private static final Recipe CURRENT = RECIPES.find("sample").orElseThrow();
-    private static final Recipe FIRST = first("sample");
+    private static final Recipe CURRENT = RECIPES.find("ejabberd").orElseThrow();
+    private static final Recipe PREVIOUS = previous("ejabberd");
 
     private final Situation released =
-            Situation.of("sample", "1.0", "1.1", "n1", "n2").recipeText(text -> Recipes.text(FIRST));
+            Situation.of("ejabberd", "24.12", "25.03", "n1", "n2").recipeText(text -> Recipes.text(PREVIOUS));
     private final Plan oldPlan = released.plan();
     private final Inventory.Cluster cluster =
             Drive.of(released).state().inventory().clusters().get(0);
@@ -30,17 +30,17 @@ class ClusterRecipesTest {
     private final ClusterRecipes revisions =
             new ClusterRecipes(() -> RECIPES, node -> nodes.getOrDefault(node, LiveNode.unknown()), cluster -> false);
 
-    private static Recipe first(String name) {
+    private static Recipe previous(String name) {
         return RECIPES.revisions(name).get(RECIPES.revisions(name).size() - 1);
     }
 
     private static LiveNode upgraded() {
-        return agent(CURRENT.digest(), CURRENT, FIRST, RECIPES.system(), first("system"));
+        return agent(CURRENT.digest(), CURRENT, PREVIOUS, RECIPES.system(), previous("system"));
     }
 
     private static LiveNode agent(String digest, Recipe... reported) {
         List<String> digests = Stream.of(reported).map(Recipe::digest).toList();
-        return LiveNode.unknown().connected("1", "sample", digest, digests, Instant.EPOCH);
+        return LiveNode.unknown().connected("1", "ejabberd", digest, digests, Instant.EPOCH);
     }
 
     @Test
@@ -48,28 +48,26 @@ class ClusterRecipesTest {
         assertThat(revisions.product(cluster)).isSameAs(CURRENT);
         assertThat(revisions.system(cluster.nodeNames())).isSameAs(RECIPES.system());
         assertThat(revisions.warnings(
-                        Situation.of("sample", "1.0", "1.1", "n1", "n2").plan()))
+                        Situation.of("ejabberd", "24.12", "25.03", "n1", "n2").plan()))
                 .isEmpty();
     }
 
     @Test
     void oneOldAgentKeepsItsClusterOnTheEarlierRevisions() {
-        nodes.put("n2", agent(FIRST.digest()));
-        assertThat(revisions.product(cluster)).isSameAs(FIRST).isNotSameAs(CURRENT);
-        assertThat(revisions.system(cluster.nodeNames()))
-                .isSameAs(first("system"))
-                .isNotSameAs(RECIPES.system());
-        assertThat(revisions.observedWith(cluster, Optional.empty())).isEqualTo(FIRST.digest());
+        nodes.put("n2", agent(PREVIOUS.digest(), PREVIOUS, previous("system")));
+        assertThat(revisions.product(cluster)).isSameAs(PREVIOUS).isNotSameAs(CURRENT);
+        assertThat(revisions.system(cluster.nodeNames())).isSameAs(previous("system"));
+        assertThat(revisions.observedWith(cluster, Optional.empty())).isEqualTo(PREVIOUS.digest());
         assertThat(revisions.sharesRevision(cluster, "n2")).isTrue();
         assertThat(revisions.warnings(oldPlan)).singleElement().asString().contains("earlier revision", "agent of n2");
     }
 
     @Test
     void aPlanKeepsItsRevisionAfterAllAgentsAreUpgraded() {
-        assertThat(revisions.of(oldPlan)).containsSame(FIRST);
-        assertThat(revisions.lacking(FIRST, cluster.nodeNames())).isEmpty();
-        assertThat(revisions.observedWith(cluster, Optional.of(oldPlan))).isEqualTo(FIRST.digest());
-        assertThat(revisions.forRepair(cluster, Optional.of(oldPlan))).isSameAs(FIRST);
+        assertThat(revisions.of(oldPlan)).containsSame(PREVIOUS);
+        assertThat(revisions.lacking(PREVIOUS, cluster.nodeNames())).isEmpty();
+        assertThat(revisions.observedWith(cluster, Optional.of(oldPlan))).isEqualTo(PREVIOUS.digest());
+        assertThat(revisions.forRepair(cluster, Optional.of(oldPlan))).isSameAs(PREVIOUS);
     }
 
     @Test

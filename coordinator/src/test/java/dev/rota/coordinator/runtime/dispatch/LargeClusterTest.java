@@ -124,8 +124,7 @@ class LargeClusterTest {
 
         List<String> evidence = ((NodeState.Gating) cluster.drive.rollout().node("n1000")).evidence();
         assertThat(evidence).hasSize(51).allMatch(line -> line.length() < 400).endsWith("and 950 more problems");
-        assertThat(evidence.get(0))
-                .contains("expected 1000 members on n1000, found 256", "missing: shop@n1256,", "upgrade the agent");
+        assertThat(evidence.get(0)).contains("expected 1000 members on n1000, found 256", "missing: shop@n1256,");
     }
 
     private final class Cluster implements AgentLinks {

@@ -13,21 +13,16 @@ import dev.rota.coordinator.domain.inventory.InventoryChanges;
 import dev.rota.coordinator.domain.plan.Canaries;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
-import dev.rota.coordinator.grpc.agent.AgentConnections;
 import dev.rota.coordinator.ledger.Entry;
-import dev.rota.coordinator.logs.DirectoryStepLogs;
-import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
-import dev.rota.coordinator.runtime.MemoryJournal;
 import dev.rota.coordinator.runtime.Shop;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
 import dev.rota.coordinator.runtime.loop.ClusterConfig.Settings;
-import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.script.RunEvent;
@@ -41,7 +36,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -313,38 +307,6 @@ class NodeChangesTest {
         assertThat(admit("w1", "compose.wiki", "").join()).isEqualTo("wiki");
         assertThat(admit("e1", "etcd", "vault").join()).isEqualTo("vault");
         assertThat(admit("v1", "compose.vault", "").join()).isEqualTo("compose.vault");
-    }
-
-    @Test
-    void belowFeatureLevel7OnlyTheFileChangesTheInventory() throws Exception {
-        shop.close();
-        MemoryJournal journal = new MemoryJournal(MemoryJournal.empty(), 1);
-        journal.members(List.of(
-                new Journal.Member("c1", Journal.Role.LEADER, true, OptionalLong.empty()),
-                new Journal.Member("c2", Journal.Role.FOLLOWER, true, OptionalLong.empty())));
-        try (Coordinator old = new Coordinator(
-                journal,
-                new AgentConnections(),
-                new Inventory(List.of(cluster("chat", "etcd", "n1"))),
-                CoordinatorAddresses.alone("c1"),
-                Recipes.load(null),
-                new DirectoryStepLogs(directory.resolve("logs")),
-                () -> Shop.NOON,
-                failure -> {
-                    throw new AssertionError(failure);
-                },
-                ExternalMonitoring.none())) {
-            old.start();
-            coordinator = old;
-            changes = old.nodeChanges();
-
-            assertRefused(add("chat", "n2", ""), "FEATURE_LEVEL", "configuration files");
-            assertRefused(remove("n1"), "FEATURE_LEVEL", "level 7");
-            assertRefused(admit("n2", "compose.wiki", ""), "FEATURE_LEVEL", "level 9");
-            assertThat(admit("n1", "etcd", "").join()).isEqualTo("chat");
-            assertThat(reload(cluster("chat", "etcd", "n1", "n2"))).isEmpty();
-            assertThat(nodes("chat")).containsExactly("n1", "n2");
-        }
     }
 
     private void startRun(PlanRequests upgrade) {

@@ -1,9 +1,11 @@
 package dev.rota.coordinator.runtime.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.coordinator.codec.EntryCodec;
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.runtime.MemoryJournal;
@@ -33,35 +35,37 @@ class FeatureLevelTest {
         return replica.featureLevel();
     }
 
-    @Test
-    void anUnknownOlderOrAbsentMemberKeepsTheLevel() {
-        assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(5);
-        members.supports("c2", 0);
-        assertThat(levelWith(Journal.Role.LEARNER, true)).isEqualTo(5);
-        members.supports("c2", 7);
-        assertThat(levelWith(Journal.Role.FOLLOWER, false)).isEqualTo(5);
-        members.unreachable("c2");
-        assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(5);
-        members.supports("c2", 7);
-        assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(7);
-        members.supports("c2", 8);
-        assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(8);
+    private void importOldRecord() {
+        Entry declared = new Entry.CoordinatorDeclared("", "c1", "c1.example:7443");
+        journal.receive(
+                EntryCodec.record(declared).toBuilder().setFormat(1).build().toByteArray());
     }
 
     @Test
-    void aRefusalNamesWhatKeepsTheLevel() throws Refusal {
-        levelWith(Journal.Role.FOLLOWER, false);
-        assertThatThrownBy(() -> members.requireCurrentLevel("it")).hasMessageContaining("c2 is not connected");
+    void aNewInstallationStartsAtThePreviousLevelUntilEveryMemberSupportsMore() {
+        assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(FeatureLevel.PREVIOUS);
+        members.supports("c2", FeatureLevel.PREVIOUS);
+        assertThat(levelWith(Journal.Role.LEARNER, true)).isEqualTo(FeatureLevel.PREVIOUS);
+        members.supports("c2", FeatureLevel.SUPPORTED);
+        assertThat(levelWith(Journal.Role.FOLLOWER, false)).isEqualTo(FeatureLevel.PREVIOUS);
 
-        levelWith(Journal.Role.FOLLOWER, true);
-        assertThatThrownBy(() -> members.requireCurrentLevel("it")).hasMessageContaining("try again");
+        assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(FeatureLevel.SUPPORTED);
+    }
 
-        members.supports("c2", 0);
-        assertThatThrownBy(() -> members.requireCurrentLevel("it")).hasMessageContaining("c2 runs an older release");
+    @Test
+    void anOldJournalStaysUnchangedBesideAnUnknownOrOlderMember() {
+        importOldRecord();
+        assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(FeatureLevel.INITIAL);
+        assertThat(replica.obstacle()).isEmpty();
 
-        members.supports("c2", 7);
-        levelWith(Journal.Role.FOLLOWER, true);
-        members.requireCurrentLevel("it");
+        members.supports("c2", FeatureLevel.PREVIOUS - 1);
+        assertThat(levelWith(Journal.Role.FOLLOWER, true)).isEqualTo(FeatureLevel.INITIAL);
+        assertThat(replica.tip()).isEmpty();
+        assertThat(replica.obstacle().orElseThrow()).hasMessageContainingAll("coordinator c2", "stop all of Rota");
+
+        assertThat(levelWith(Journal.Role.FOLLOWER, false)).isEqualTo(FeatureLevel.PREVIOUS);
+        assertThat(replica.obstacle()).isEmpty();
+        assertThat(replica.tip().orElseThrow().coordinators()).containsKey("c1");
     }
 
     @Test
@@ -74,13 +78,14 @@ class FeatureLevelTest {
         assertThat(replica.quiet()).isNotDone();
 
         journal.dropOldest(new JournalException("the disk is full"));
-        assertThat(replica.tip()).isPresent();
-        assertThat(replica.featureLevel()).isEqualTo(5);
+        assertThat(replica.tip()).isEmpty();
+        replica.raiseFeatureLevel(members);
+        assertThat(journal.undecided()).isOne();
     }
 
     @Test
     void anOlderCoordinatorMayNotJoinAfterwards() {
-        members.supports("c2", 0);
+        members.supports("c2", FeatureLevel.PREVIOUS);
         assertThat(members.incompatibility("c2")).isEmpty();
 
         replica.raiseFeatureLevel(members);

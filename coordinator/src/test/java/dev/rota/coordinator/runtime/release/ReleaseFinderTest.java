@@ -47,7 +47,7 @@ class ReleaseFinderTest {
         assertThatThrownBy(() -> with(
                         ModuleList.newBuilder().addProblems("cannot update").build()))
                 .hasMessage("node n2: cannot update");
-        assertThatThrownBy(() -> with(ModuleList.getDefaultInstance())).hasMessageContaining("too old");
+        assertThatThrownBy(() -> with(ModuleList.getDefaultInstance())).hasMessageContaining("no source");
         assertThatThrownBy(() -> ReleaseFinder.common(new TreeMap<>())).hasMessageContaining("no agent");
     }
 }

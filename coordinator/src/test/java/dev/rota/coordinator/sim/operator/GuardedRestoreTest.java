@@ -102,7 +102,7 @@ class GuardedRestoreTest {
     @ParameterizedTest
     @ValueSource(strings = {"n1", "n3"})
     void everyBackupIsReadBeforeTheFirstStopAlthoughANodeIsDown(String damaged) {
-        for (Set<Trait> traits : List.of(MOVES, EnumSet.of(Trait.RESTORE, Trait.OLD_AGENTS))) {
+        for (Set<Trait> traits : List.of(MOVES, EnumSet.of(Trait.RESTORE))) {
             Scripted.run(traits, s -> {
                 s.run(UPGRADE, "settle", "crash n3", "damage-backups " + damaged);
                 s.run(ROLLBACK + " --from-backups --apply", "settle");

@@ -72,7 +72,7 @@ class OperatorSimulationTest {
 
     @ParameterizedTest
     @Tag("soak")
-    @EnumSource(names = {"OVERWRITES", "OLD_AGENTS", "COPIES"})
+    @EnumSource(names = {"OVERWRITES", "COPIES"})
     void noSequenceWithAnotherKindOfRestoreBreaksARule(Trait trait) {
         check(Runs.seeds(Integer.getInteger("sim.sequences", SAMPLE / 2)), seed -> Session.generate(seed, trait));
     }

@@ -256,8 +256,7 @@ class ReleasePolicyTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                "",
-                false);
+                "");
         ReleaseWatch watch = new ReleaseWatch(
                 ShopRecipe.NAME,
                 Instant.EPOCH,

@@ -98,7 +98,7 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
                 b.putFacts("rota_databases", "the database at db.example.org");
             }
         }
-        if (ask.getSurvey() && !shop.has(Trait.OLD_AGENTS)) {
+        if (ask.getSurvey()) {
             b.getBackupsBuilder().setComplete(true);
             for (Server.Backup backup : server.backups) {
                 if (server.foundDamaged.contains(backup.sha256())) {

@@ -444,9 +444,7 @@ final class ShopSteps {
         }
 
         private void checkGuards(Server.Backup restored) {
-            if (shop.has(Trait.OLD_AGENTS)) {
-                return;
-            } else if (!read.contains(rollout + "/" + restored.sha256())) {
+            if (!read.contains(rollout + "/" + restored.sha256())) {
                 throw new Breach("a backup is restored that no check has read", toString());
             }
             boolean saved = shop.servers().stream()

@@ -58,8 +58,6 @@ enum Trait {
     BREAKS_OLD_NODES,
     /** Whatever the recipe says, a release does not start on newer data. */
     REJECTS_NEWER_DATA,
-    /** The agents cannot guard a restore. */
-    OLD_AGENTS,
     /** A start may take ten minutes, and the health gate has a stable time of 20 seconds and may fail for two minutes. */
     LONG_WAITS,
     /** The data records its own version, and the recipe asks it. */
@@ -134,7 +132,6 @@ enum Trait {
                     SHARDS,
                     SHARED_HOSTS,
                     OVERWRITES,
-                    OLD_AGENTS,
                     LONG_WAITS,
                     DATA_VERSION,
                     CENSUS,

@@ -1,7 +1,6 @@
 package dev.rota.coordinator.legacy.format;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.UnknownFieldSet;
 import dev.rota.coordinator.legacy.codec.CalendarCodec;
 import dev.rota.coordinator.legacy.codec.NodeStateCodec;
 import dev.rota.coordinator.legacy.codec.ObservationCodec;
@@ -16,15 +15,10 @@ import dev.rota.coordinator.legacy.domain.StepKey;
 import dev.rota.coordinator.legacy.ledger.Entry;
 import dev.rota.coordinator.legacy.state.Event;
 import dev.rota.coordinator.legacy.state.GatePurpose;
-import dev.rota.wire.journal.v1.AnnouncedRecord;
-import dev.rota.wire.journal.v1.ConfirmedRecord;
-import dev.rota.wire.journal.v1.ControlledRecord;
-import dev.rota.wire.journal.v1.CoordinatorRecord;
 import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.LookedRecord;
 import dev.rota.wire.journal.v1.RolloutChangedRecord;
 import dev.rota.wire.journal.v1.RolloutStartedRecord;
-import dev.rota.wire.journal.v1.TimePassedRecord;
 import dev.rota.wire.journal.v1.UndoneByHandRecord;
 import java.time.Instant;
 import java.util.Optional;
@@ -35,65 +29,12 @@ import java.util.TreeMap;
 public final class EntryCodec {
     private EntryCodec() {}
 
-    public static byte[] encode(Entry entry) {
-        EntryRecord.Builder b = EntryRecord.newBuilder().setFormat(Formats.of(entry));
-        if (entry instanceof Entry.InventoryDeclared e) {
-            b.setInventoryDeclared(InventoryCodec.encode(e.inventory()));
-        } else if (entry instanceof Entry.NodesRecorded e) {
-            b.setInventoryDeclared(InventoryCodec.encode(e.inventory()))
-                    .setNodesRecorded(RecordedCodec.encode(e.nodes()));
-        } else if (entry instanceof Entry.UndoneByHand e) {
-            b.setRequestId(e.requestId())
-                    .setUndoneByHand(UndoneByHandRecord.newBuilder()
-                            .setCluster(e.cluster())
-                            .addAllIds(e.ids())
-                            .setBy(e.by())
-                            .setReason(e.reason()));
-        } else if (entry instanceof Entry.CoordinatorDeclared e) {
-            b.setRequestId(e.requestId())
-                    .setCoordinatorDeclared(
-                            CoordinatorRecord.newBuilder().setName(e.name()).setAddress(e.address()));
-        } else if (entry instanceof Entry.ReleaseAdded e) {
-            b.setRequestId(e.requestId()).setReleaseAdded(CatalogueCodec.encode(e.release()));
-        } else if (entry instanceof Entry.PlanMade e) {
-            b.setRequestId(e.requestId()).setPlanMade(PlanCodec.encode(e.plan()));
-        } else if (entry instanceof Entry.RolloutStarted e) {
-            b.setRequestId(e.requestId())
-                    .setRolloutStarted(RolloutStartedRecord.newBuilder()
-                            .setRolloutId(e.rolloutId())
-                            .setPlanId(e.planId())
-                            .setBy(e.by())
-                            .setAtUs(Times.micros(e.at()))
-                            .addAllKnown(OversightCodec.encodeKnown(e.known()))
-                            .mergeFrom(CalendarCodec.started(e.admission())));
-        } else if (entry instanceof Entry.RolloutChanged e) {
-            b.setRequestId(e.requestId()).setRolloutChanged(encode(e));
-        } else if (entry instanceof Entry.Announced e) {
-            b.setRequestId(e.requestId())
-                    .setAnnounced(AnnouncedRecord.newBuilder()
-                            .setCluster(e.cluster())
-                            .setText(e.text())
-                            .setAtUs(Times.micros(e.at()))
-                            .setSilentInRollout(
-                                    e.silent().map(Entry.SilentAgent::rolloutId).orElse(""))
-                            .setSilentNode(
-                                    e.silent().map(Entry.SilentAgent::node).orElse("")));
-        } else if (!CalendarCodec.encode(entry, b) && !RunCodec.encode(entry, b)) {
-            CatalogueCodec.encode(entry, b);
-        }
-        return b.build().toByteArray();
-    }
-
     public static Entry decode(byte[] bytes) {
         EntryRecord r;
         try {
             r = EntryRecord.parseFrom(bytes);
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("not a journal entry: " + e.getMessage(), e);
-        }
-        if (r.getFormat() < 1 || r.getFormat() > Formats.NEWEST) {
-            throw new IllegalArgumentException(
-                    "journal entry of format " + r.getFormat() + ", this version reads up to " + Formats.NEWEST);
         }
         String request = r.getRequestId();
         return switch (r.getBodyCase()) {
@@ -150,46 +91,6 @@ public final class EntryCodec {
                                         r.getAnnounced().getSilentNode())));
             default -> throw new IllegalArgumentException("journal entry of an unknown kind");
         };
-    }
-
-    private static RolloutChangedRecord encode(Entry.RolloutChanged e) {
-        Event event = e.event();
-        RolloutChangedRecord.Builder b = RolloutChangedRecord.newBuilder()
-                .setRolloutId(e.rolloutId())
-                .setExpectedRevision(e.expectedRevision())
-                .setAtUs(Times.micros(event.at()));
-        if (event instanceof Event.StepReported s) {
-            b.setStepReported(StepCodec.encode(s.key(), s.report()));
-        } else if (event instanceof Event.Looked l) {
-            LookedRecord.Builder looked = LookedRecord.newBuilder()
-                    .setNode(l.node())
-                    .setPurpose(l.purpose().label())
-                    .setAttempt(l.attempt());
-            b.setLooked(looked.setUnknownFields(seen(l)));
-        } else if (event instanceof Event.Controlled c) {
-            b.setControlled(
-                    ControlledRecord.newBuilder().setControl(c.control().name()).setBy(c.by()));
-        } else if (event instanceof Event.Confirmed c) {
-            b.setConfirmed(ConfirmedRecord.newBuilder().addAllSteps(c.steps()).setBy(c.by()));
-        } else if (event instanceof Event.Probed p) {
-            b.setProbed(OverseenCodec.encode(p.spans()));
-        } else if (event instanceof Event.Admitted a) {
-            b.setAdmitted(CalendarCodec.encode(a.admission()));
-        } else if (event instanceof Event.TimePassed) {
-            b.setTimePassed(TimePassedRecord.getDefaultInstance());
-        } else {
-            throw new IllegalArgumentException("a rollout begins with its own entry, not with an event");
-        }
-        return b.build();
-    }
-
-    private static UnknownFieldSet seen(Event.Looked l) {
-        UnknownFieldSet.Field.Builder records = UnknownFieldSet.Field.newBuilder();
-        ObservationCodec.encode(l.view().values()).forEach(records::addLengthDelimited);
-        UnknownFieldSet.Builder all =
-                UnknownFieldSet.newBuilder().addField(LookedRecord.VIEW_FIELD_NUMBER, records.build());
-        OverseenCodec.encode(l.sight(), all);
-        return all.build();
     }
 
     private static Entry decode(String request, RolloutChangedRecord r) {

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.legacy.format;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.rota.coordinator.legacy.ledger.CoordinatorState;
@@ -8,10 +7,7 @@ import dev.rota.wire.journal.v1.SnapshotRecord;
 import dev.rota.wire.journal.v1.StateRecord;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.DateTimeException;
-import java.util.zip.Deflater;
-import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /** Frozen copy of {@code codec.SnapshotCodec} as of journal format 6. */
@@ -20,36 +16,12 @@ public final class SnapshotCodec {
 
     private SnapshotCodec() {}
 
-    public static byte[] encode(CoordinatorState state) {
-        ByteString.Output compressed = ByteString.newOutput();
-        Deflater deflater = new Deflater();
-        try (DeflaterOutputStream deflating = new DeflaterOutputStream(compressed, deflater, 1 << 16)) {
-            BoundedOutput content = new BoundedOutput(deflating, MAX_CONTENT_BYTES);
-            StateCodec.write(state, content);
-            deflating.finish();
-            return SnapshotRecord.newBuilder()
-                    .setFormat(Formats.of(state))
-                    .setContentBytes(content.written())
-                    .setContent(compressed.toByteString())
-                    .build()
-                    .toByteArray();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } finally {
-            deflater.end();
-        }
-    }
-
     public static CoordinatorState decode(byte[] bytes) {
         SnapshotRecord r;
         try {
             r = SnapshotRecord.parseFrom(UnsafeByteOperations.unsafeWrap(bytes));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("not a snapshot: " + e.getMessage(), e);
-        }
-        if (r.getFormat() < 1 || r.getFormat() > Formats.NEWEST) {
-            throw new IllegalArgumentException("snapshot of format " + Integer.toUnsignedString(r.getFormat())
-                    + ", this version reads up to " + Formats.NEWEST);
         }
         if (Long.compareUnsigned(r.getContentBytes(), MAX_CONTENT_BYTES) > 0) {
             throw new IllegalArgumentException("the snapshot holds " + Long.toUnsignedString(r.getContentBytes())
