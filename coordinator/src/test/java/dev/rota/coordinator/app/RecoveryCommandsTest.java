@@ -33,6 +33,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -107,6 +108,17 @@ class RecoveryCommandsTest {
                 .extracting(event -> event.request().action())
                 .containsExactly("restore-coordinator");
         assertThat(out.toString()).contains(file() + ": verified", "revocations", "audit events", "join tokens");
+    }
+
+    @Test
+    void aConfigurationInUtf16IsRestored() throws IOException, JournalException {
+        journal("c1");
+        Files.writeString(old("c.yaml"), CONFIG, StandardCharsets.UTF_16);
+        assertThat(backup()).as(err.toString()).isZero();
+
+        assertThat(restore()).as(err.toString()).isZero();
+
+        assertThat(fresh("c.yaml")).hasSameBinaryContentAs(old("c.yaml"));
     }
 
     @Test
