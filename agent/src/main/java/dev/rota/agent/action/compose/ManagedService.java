@@ -169,9 +169,18 @@ final class ManagedService {
     }
 
     Container container(String service) {
-        return newest(service)
-                .orElseThrow(() -> refused("the Compose service " + settings.project() + "/" + service
-                        + " has no container; 'docker compose create' makes one without starting it"));
+        return newest(service).orElseThrow(() -> noContainer(service));
+    }
+
+    void requireContainer(String service) {
+        if (newest(service).isEmpty()) {
+            throw noContainer(service);
+        }
+    }
+
+    private ComposeFailure noContainer(String service) {
+        return refused("the Compose service " + settings.project() + "/" + service
+                + " has no container; 'docker compose create' makes one without starting it");
     }
 
     SortedSet<String> servicesWithContainer() {

@@ -6,6 +6,7 @@ import dev.rota.agent.action.compose.host.Docker;
 import dev.rota.agent.action.compose.host.ServiceRecords;
 import dev.rota.agent.action.compose.model.Image;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The image of one service, as a line of a record.
@@ -21,14 +22,34 @@ record PinnedImage(String service, String id, String reference, String digest) {
     }
 
     static List<PinnedImage> read(ServiceRecords records, String name) {
-        return records.rows(name).stream()
-                .filter(row -> row.size() == 4)
-                .map(row -> new PinnedImage(row.get(0), row.get(1), row.get(2), row.get(3)))
+        return records.rows(name, PinnedImage::parse).stream()
+                .flatMap(Optional::stream)
                 .toList();
     }
 
+    /** Empty for a malformed line. */
+    private static Optional<PinnedImage> parse(List<String> words) {
+        return words.size() == 4
+                ? Optional.of(new PinnedImage(words.get(0), words.get(1), words.get(2), words.get(3)))
+                : Optional.empty();
+    }
+
     static void store(ServiceRecords records, String name, List<PinnedImage> images) {
-        records.store(name, images.stream().map(PinnedImage::line).toList());
+        records.store(name, images, PinnedImage::line);
+    }
+
+    /** Gives an image in a record another id. */
+    static void replaceId(ServiceRecords records, String name, String id, String other) {
+        store(
+                records,
+                name,
+                read(records, name).stream()
+                        .map(image -> image.id().equals(id) ? image.withId(other) : image)
+                        .toList());
+    }
+
+    PinnedImage withId(String other) {
+        return new PinnedImage(service, other, reference, digest);
     }
 
     String line() {

@@ -15,6 +15,7 @@ import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.rule.MountRules;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What another host needs to create a service's containers: the project's files, and records that make it look as if the operator had
@@ -92,8 +92,8 @@ public record ProjectSetup(List<Path> files, Map<Path, String> records) {
                 for (PinnedImage image : PinnedImage.read(records, LAST_IMAGES)) {
                     if (image.canBePulled()) {
                         docker.provide(image.digest());
-                        rename(
-                                records.directory(),
+                        replaceId(
+                                records,
                                 image.id(),
                                 docker.imageId(image.digest()).orElse(image.id()));
                     } else if (docker.image(image.id()).isEmpty()) {
@@ -116,20 +116,20 @@ public record ProjectSetup(List<Path> files, Map<Path, String> records) {
         return file.endsWith(Path.of("compose", LAST_IMAGES));
     }
 
-    private static void rename(Path records, String id, String here) throws IOException {
+    /** Gives an image another id in the records that a setup has. In the containerd store the old id is also its digest, which stays. */
+    static void replaceId(ServiceRecords records, String id, String here) throws IOException {
         if (id.equals(here)) {
             return;
         }
-        try (Stream<Path> all = Files.walk(records, 2)) {
-            for (Path file : all.filter(Files::isRegularFile)
-                    .filter(file -> !file.startsWith(records.resolve(ServiceMounts.LINKS)))
-                    .toList()) {
-                // In the containerd store the id is also a digest, which follows an at sign and stays valid.
-                DurableFiles.write(file, Files.readString(file).replace(" " + id + " ", " " + here + " "));
-                if (file.endsWith(id.replaceFirst(".*:", ""))) {
-                    DurableFiles.move(file, file.resolveSibling(here.replaceFirst(".*:", "")));
-                }
-            }
+        try {
+            ReleaseStore.replaceId(records, id, here);
+            PinnedImage.replaceId(records, LAST_IMAGES, id, here);
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        String version = ServiceQueries.versionRecord(id);
+        if (records.has(version)) {
+            DurableFiles.move(records.path(version), records.path(ServiceQueries.versionRecord(here)));
         }
     }
 

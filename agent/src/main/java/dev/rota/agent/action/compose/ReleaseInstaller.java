@@ -36,6 +36,13 @@ final class ReleaseInstaller {
     private final ServiceRecords records;
     private final ReleaseStore store;
 
+    /** A line of that record. The subject is a service, or the index of a file. Missing words are empty. */
+    private record Edit(String kind, String subject, String value) {
+        static Edit parse(List<String> words) {
+            return new Edit(words.get(0), words.size() > 1 ? words.get(1) : "", words.size() > 2 ? words.get(2) : "");
+        }
+    }
+
     ReleaseInstaller(ManagedService service) {
         this.service = service;
         this.records = service.records();
@@ -59,15 +66,15 @@ final class ReleaseInstaller {
             return Optional.empty();
         }
         FileDraft.Edits edits = new FileDraft.Edits(new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
-        for (List<String> row : records.rows(PREPARED)) {
-            switch (row.get(0)) {
-                case "file" ->
-                    edits.contents()
-                            .put(
-                                    service.files().all().get(Integer.parseInt(row.get(1))),
-                                    new String(Base64.getDecoder().decode(row.get(2)), StandardCharsets.ISO_8859_1));
-                case "image" -> edits.images().put(row.get(1), row.get(2));
-                case "affected" -> edits.affected().add(row.get(1));
+        for (Edit edit : records.rows(PREPARED, Edit::parse)) {
+            switch (edit.kind()) {
+                case "file" -> {
+                    Path file = service.files().all().get(Integer.parseInt(edit.subject()));
+                    byte[] content = Base64.getDecoder().decode(edit.value());
+                    edits.contents().put(file, new String(content, StandardCharsets.ISO_8859_1));
+                }
+                case "image" -> edits.images().put(edit.subject(), edit.value());
+                case "affected" -> edits.affected().add(edit.subject());
                 default -> {}
             }
         }

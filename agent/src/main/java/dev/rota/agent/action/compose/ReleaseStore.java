@@ -28,6 +28,26 @@ final class ReleaseStore {
 
     /** {@code artifact} is the digest of the catalogue's file, or {@link PinnedImage#UNKNOWN} for an image that Rota has found running. */
     record Release(String version, PinnedImage image, String artifact) {
+        /** The record names no service. */
+        private static Optional<Release> read(ServiceRecords records, String key, String service) {
+            return records.rows(RELEASES + "/" + key, words -> parse(words, service)).stream()
+                    .flatMap(Optional::stream)
+                    .findFirst();
+        }
+
+        private static Optional<Release> parse(List<String> words, String service) {
+            if (words.size() != 5) {
+                return Optional.empty();
+            }
+            PinnedImage image = new PinnedImage(service, words.get(1), words.get(2), words.get(3));
+            return Optional.of(new Release(words.get(0), image, words.get(4)));
+        }
+
+        private void store(ServiceRecords records) {
+            String line = String.join(" ", version, image.id(), image.reference(), image.digest(), artifact);
+            records.store(RELEASES + "/" + key(version), List.of(line));
+        }
+
         boolean isAdopted() {
             return artifact.equals(PinnedImage.UNKNOWN);
         }
@@ -54,15 +74,19 @@ final class ReleaseStore {
     }
 
     Optional<Release> find(String version) {
-        return version.isEmpty()
-                ? Optional.empty()
-                : records.rows(RELEASES + "/" + key(version)).stream()
-                        .filter(row -> row.size() == 5)
-                        .findFirst()
-                        .map(row -> new Release(
-                                row.get(0),
-                                new PinnedImage(service.name(), row.get(1), row.get(2), row.get(3)),
-                                row.get(4)));
+        return version.isEmpty() ? Optional.empty() : Release.read(records, key(version), service.name());
+    }
+
+    /** Gives an image another id in the records of all releases. */
+    static void replaceId(ServiceRecords records, String id, String other) {
+        for (String key : records.list(RELEASES)) {
+            Release.read(records, key, "")
+                    .filter(release -> release.image().id().equals(id))
+                    .map(release ->
+                            new Release(release.version(), release.image().withId(other), release.artifact()))
+                    .ifPresent(release -> release.store(records));
+        }
+        records.list(COMPANIONS).forEach(key -> PinnedImage.replaceId(records, COMPANIONS + key, id, other));
     }
 
     /** The latest recorded first. */
@@ -103,10 +127,7 @@ final class ReleaseStore {
                 .isEmpty()) {
             records.remove(COMPANIONS + key(release.version()));
         }
-        records.store(
-                RELEASES + "/" + key(release.version()),
-                List.of(String.join(
-                        " ", release.version(), image.id(), image.reference(), image.digest(), release.artifact())));
+        release.store(records);
     }
 
     /** Makes sure that the node has a release's own image. */

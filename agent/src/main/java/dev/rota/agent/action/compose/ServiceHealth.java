@@ -43,47 +43,68 @@ record ServiceHealth(ManagedService service) {
     private static final int BAD_REQUEST = 400;
     private static final int SERVER_ERROR = 500;
 
+    /** A port on which a service listened before the stop. */
+    private record Port(String service, int number) {
+        static Port parse(List<String> words) {
+            return new Port(words.get(0), Integer.parseInt(words.get(1)));
+        }
+
+        String line() {
+            return service + " " + number;
+        }
+    }
+
+    /** A port that answered HTTP before the stop. */
+    private record Answer(Port port, PortProbe.Scheme scheme) {
+        static Answer parse(List<String> words) {
+            return new Answer(Port.parse(words), PortProbe.Scheme.valueOf(words.get(2)));
+        }
+
+        String line() {
+            return port.line() + " " + scheme;
+        }
+    }
+
     /** Records how the services whose images change behave now. A recipe of their own checks that better. */
     void learn() {
-        List<String> urlAnswers = urlAnswers();
+        List<Answer> urlAnswers = urlAnswers();
         List<String> listeners = new ArrayList<>();
-        List<String> ports = new ArrayList<>();
-        List<String> answers = new ArrayList<>();
+        List<Port> ports = new ArrayList<>();
+        List<Answer> answers = new ArrayList<>();
         for (Container container :
                 service.active(service.settings().data().mountsAreData() ? service.moving() : Set.of())) {
             if (!PortProbe.listening(container).isEmpty()) {
                 listeners.add(container.service());
             }
             for (int port : servedPorts(container)) {
-                ports.add(container.service() + " " + port);
+                ports.add(new Port(container.service(), port));
                 if (needsProbe(container, !urlAnswers.isEmpty()) && !NOT_HTTP.contains(port)) {
-                    workingScheme(container, port, root(port), ServiceHealth::works)
-                            .ifPresent(scheme -> answers.add(container.service() + " " + port + " " + scheme));
+                    probe(container, port, root(port), ServiceHealth::works).ifPresent(answers::add);
                 }
             }
         }
-        service.records().store(PORTS, ports);
-        service.records().store(ANSWERS, answers);
-        service.records().store(URL_ANSWERS, urlAnswers);
+        service.records().store(PORTS, ports, Port::line);
+        service.records().store(ANSWERS, answers, Answer::line);
+        service.records().store(URL_ANSWERS, urlAnswers, Answer::line);
         service.records().store(LISTENERS, listeners);
     }
 
     /** The parameter {@code url} may lead through a proxy that a closed release does not answer. These ports serve its path themselves. */
-    private List<String> urlAnswers() {
+    private List<Answer> urlAnswers() {
         Optional<URI> url =
                 service.settings().url().filter(any -> service.settings().closes());
         if (url.isEmpty()) {
             return List.of();
         }
         Set<String> proxies = only(service.graph().ofKind(ServiceKind.PROXY), service.stopped());
-        List<String> answers = new ArrayList<>();
+        List<Answer> answers = new ArrayList<>();
         for (Container container : service.active(union(service.moving(), proxies))) {
             Set<Integer> ports =
                     container.exposedPorts().isEmpty() ? PortProbe.listening(container) : servedPorts(container);
             ports.stream()
                     .filter(port -> !NOT_HTTP.contains(port))
-                    .forEach(port -> workingScheme(container, port, url.get(), ServiceHealth::succeeds)
-                            .ifPresent(scheme -> answers.add(container.service() + " " + port + " " + scheme)));
+                    .forEach(port -> probe(container, port, url.get(), ServiceHealth::succeeds)
+                            .ifPresent(answers::add));
         }
         return answers;
     }
@@ -97,17 +118,16 @@ record ServiceHealth(ManagedService service) {
         return !checkedOtherwise && !service.graph().kind(container.service()).isStore();
     }
 
-    private Optional<PortProbe.Scheme> workingScheme(
-            Container container, int port, URI url, Predicate<OptionalInt> good) {
+    private Optional<Answer> probe(Container container, int port, URI url, Predicate<OptionalInt> good) {
         OptionalInt plain = status(container, port, PortProbe.Scheme.HTTP, url);
         // A port with TLS gives one of these to plain HTTP, whatever its application does.
         OptionalInt secure = plain.orElse(BAD_REQUEST) == BAD_REQUEST
                 ? status(container, port, PortProbe.Scheme.HTTPS, url)
                 : OptionalInt.empty();
-        if (secure.isPresent()) {
-            return Optional.of(PortProbe.Scheme.HTTPS).filter(any -> good.test(secure));
-        }
-        return Optional.of(PortProbe.Scheme.HTTP).filter(any -> good.test(plain));
+        PortProbe.Scheme scheme = secure.isPresent() ? PortProbe.Scheme.HTTPS : PortProbe.Scheme.HTTP;
+        return good.test(secure.isPresent() ? secure : plain)
+                ? Optional.of(new Answer(new Port(container.service(), port), scheme))
+                : Optional.empty();
     }
 
     private static boolean works(OptionalInt status) {
@@ -165,13 +185,13 @@ record ServiceHealth(ManagedService service) {
             requireRunning(records.lines(STARTED));
         }
         if (records.has(UNVERIFIED)) {
-            records.rows(PORTS)
-                    .forEach(row -> exposing(row)
-                            .forEach(container -> requireListening(container, Integer.parseInt(row.get(1)))));
-            records.rows(ANSWERS)
-                    .forEach(row -> exposing(row)
-                            .forEach(container -> requireAnswer(
-                                    container, Integer.parseInt(row.get(1)), PortProbe.Scheme.valueOf(row.get(2)))));
+            for (Port port : records.rows(PORTS, Port::parse)) {
+                exposing(port).forEach(container -> requireListening(container, port.number()));
+            }
+            for (Answer answer : records.rows(ANSWERS, Answer::parse)) {
+                Port port = answer.port();
+                exposing(port).forEach(container -> requireAnswer(container, port.number(), answer.scheme()));
+            }
         }
         if (records.has(UNVERIFIED) && service.barrier().isClosed()) {
             service.settings().url().ifPresent(this::requireUrlAnswer);
@@ -185,15 +205,15 @@ record ServiceHealth(ManagedService service) {
     /** One port is enough, because another may have answered every path. */
     private void requireUrlAnswer(URI url) {
         Optional<ComposeFailure> failure = Optional.empty();
-        for (List<String> row : service.records().rows(URL_ANSWERS)) {
-            int port = Integer.parseInt(row.get(1));
-            for (Container container : service.active(Set.of(row.get(0)))) {
+        for (Answer earlier : service.records().rows(URL_ANSWERS, Answer::parse)) {
+            int port = earlier.port().number();
+            for (Container container : service.active(Set.of(earlier.port().service()))) {
                 boolean givenUp = !container.exposedPorts().isEmpty()
                         && !container.exposedPorts().contains(port);
                 if (givenUp) {
                     continue;
                 }
-                OptionalInt status = status(container, port, PortProbe.Scheme.valueOf(row.get(2)), url);
+                OptionalInt status = status(container, port, earlier.scheme(), url);
                 if (succeeds(status)) {
                     return;
                 }
@@ -230,9 +250,9 @@ record ServiceHealth(ManagedService service) {
     }
 
     /** The started containers that a record is about. A release may give a port up. */
-    private List<Container> exposing(List<String> row) {
-        return service.active(only(Set.of(row.get(0)), service.records().lines(STARTED))).stream()
-                .filter(container -> container.exposedPorts().contains(Integer.valueOf(row.get(1))))
+    private List<Container> exposing(Port port) {
+        return service.active(only(Set.of(port.service()), service.records().lines(STARTED))).stream()
+                .filter(container -> container.exposedPorts().contains(port.number()))
                 .toList();
     }
 
@@ -261,9 +281,7 @@ record ServiceHealth(ManagedService service) {
 
     /** And healthy, if they have a health check. */
     void requireRunning(Collection<String> services) {
-        services.forEach(name -> {
-            var unused = service.container(name);
-        });
+        services.forEach(service::requireContainer);
         for (Container container : service.containers(services)) {
             Container.State state = container.state();
             if (state.status() != Container.Status.RUNNING) {

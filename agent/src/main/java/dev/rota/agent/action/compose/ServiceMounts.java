@@ -75,7 +75,7 @@ final class ServiceMounts {
             List<String> removed =
                     service.removed().stream().map(PinnedImage::service).toList();
             if (removed.isEmpty() && service.containers(owners).isEmpty()) {
-                var unused = service.container(service.name());
+                service.requireContainer(service.name());
             }
             mounts = Stream.concat(
                             service.mounts(service.containers(owners)).stream(),

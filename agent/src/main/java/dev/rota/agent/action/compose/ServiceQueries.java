@@ -64,7 +64,7 @@ record ServiceQueries(ManagedService service) {
         return service.records().lines(versionRecord(imageId)).stream().findFirst();
     }
 
-    private static String versionRecord(String imageId) {
+    static String versionRecord(String imageId) {
         return VERSIONS + imageId.replaceFirst(".*:", "");
     }
 

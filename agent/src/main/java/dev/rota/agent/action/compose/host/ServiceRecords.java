@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -95,10 +96,10 @@ public record ServiceRecords(Path directory) {
                 .toList();
     }
 
-    /** The words of each line. */
-    public List<List<String>> rows(String name) {
+    /** Parses the words of each line. */
+    public <T> List<T> rows(String name, Function<List<String>, T> parser) {
         return lines(name).stream()
-                .map(line -> List.of(line.strip().split(" +", -1)))
+                .map(line -> parser.apply(List.of(line.strip().split(" +", -1))))
                 .toList();
     }
 
@@ -123,6 +124,10 @@ public record ServiceRecords(Path directory) {
                 return true;
             });
         }
+    }
+
+    public <T> void store(String name, Collection<T> rows, Function<T, String> line) {
+        store(name, rows.stream().map(line).toList());
     }
 
     /** Stores a record unless it exists. Of two concurrent callers, the first wins. */

@@ -20,9 +20,19 @@ public record ServingTimes(ServiceRecords records) {
     /** As long as a start waits. */
     private static final Duration LONGEST_START = Duration.ofMinutes(15);
 
+    private record ContainerRun(String container, StartUps.Run run) {
+        static ContainerRun parse(List<String> words) {
+            return new ContainerRun(words.get(0), new StartUps.Run(time(words.get(1)), time(words.get(2))));
+        }
+
+        String line() {
+            return container + " " + run.started() + " " + run.serving();
+        }
+    }
+
     /** Call it with all of them whenever the service is seen to work. */
     public void note(List<Container> containers) {
-        List<String> lines = new ArrayList<>();
+        List<ContainerRun> rows = new ArrayList<>();
         for (Container container : containers) {
             Instant created = time(container.created());
             Instant started = time(container.state().startedAt());
@@ -33,10 +43,10 @@ public record ServingTimes(ServiceRecords records) {
                 Instant now = Instant.now();
                 runs.add(new StartUps.Run(started, now.isBefore(latest) ? now : latest));
             }
-            runs.forEach(run -> lines.add(container.id() + " " + run.started() + " " + run.serving()));
+            runs.forEach(run -> rows.add(new ContainerRun(container.id(), run)));
         }
         try {
-            records.store(SERVING, lines);
+            records.store(SERVING, rows, ContainerRun::line);
         } catch (UncheckedIOException full) {
             // A full disk must not make the service unhealthy.
         }
@@ -69,9 +79,9 @@ public record ServingTimes(ServiceRecords records) {
     }
 
     private List<StartUps.Run> runs(Container container) {
-        return records.rows(SERVING).stream()
-                .filter(row -> row.get(0).equals(container.id()))
-                .map(row -> new StartUps.Run(time(row.get(1)), time(row.get(2))))
+        return records.rows(SERVING, ContainerRun::parse).stream()
+                .filter(row -> row.container().equals(container.id()))
+                .map(ContainerRun::run)
                 .toList();
     }
 
