@@ -32,7 +32,6 @@ import dev.rota.agent.step.StepMeasurements;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.Phase;
 import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Recipe;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Values;
 import dev.rota.file.DurableFiles;
@@ -395,115 +394,143 @@ public final class JobManager implements AutoCloseable {
         if (id.phase().copies()) {
             return new CopyJob(directory, order, about, backups, reporter).run(id.phase());
         }
-        Recipe recipe = about.recipe();
-        Optional<PhaseSpec> found = ContextFactory.phase(recipe, id, order);
-        if (found.isEmpty() || !order.getRecipeDigest().equals(recipe.digest())) {
-            StepMeasurements ledger = StepMeasurements.begin(contexts.clock().instant());
+        Optional<PhaseSpec> spec = ContextFactory.phase(about.recipe(), id, order);
+        if (spec.isEmpty() || !order.getRecipeDigest().equals(about.recipe().digest())) {
             String message = "the recipe was changed while the step was in progress; how far it got is unknown";
-            return new JobState.Finished(Verdict.failed(StepCode.RECIPE_MISMATCH, message, "", ""), ledger);
+            return withoutWork(Verdict.failed(StepCode.RECIPE_MISMATCH, message, "", ""));
         }
-        PhaseSpec phase = found.get();
-        StepContext context =
-                about.with(directory.clock(contexts.clock().instant())).step(order);
-        if ((order.getBack() || order.getLastGood())
-                && configuration.hasCopy(order.getValuesOrDefault(Values.RELEASE_VERSION, ""))) {
-            context = context.with(StepContext.CONFIGURATION_KEPT, "yes");
-        }
-        prefetcher.yieldTo(context.artifact());
+        Step step = new Step(id.phase(), spec.get(), order, directory, context(about, directory, order), reporter);
+        prefetcher.yieldTo(step.context().artifact());
         if (id.phase() == Phase.BACKUP) {
             backups.discardEarlier(contexts.backup(order));
         }
-        makeBackupDirectory(context, phase, contexts.backup(order));
-        Duration timeout =
-                order.getTimeoutMs() == 0 ? phase.within() : Duration.ofMillis(order.getTimeoutMs() & 0xffffffffL);
-        if (order.getSqlCount() > 0) {
-            // After a restart of the agent, a command may still be reading the files.
-            if (directory.progress().isEmpty()) {
-                ScriptFiles.writeStatements(order.getSqlList(), about.statements());
-            }
-            return new JobRunner(directory, phase, context, actions, timeout, reporter, false).run();
+        makeBackupDirectory(step.context(), step.spec(), contexts.backup(order));
+        if (order.getSqlCount() == 0) {
+            return runGuarded(step, about);
         }
+        // After a restart of the agent, a command may still be reading the files.
+        if (directory.progress().isEmpty()) {
+            ScriptFiles.writeStatements(order.getSqlList(), about.statements());
+        }
+        return runner(step, false).run();
+    }
+
+    /** A request to run one phase of a recipe. */
+    private record Step(
+            Phase phase,
+            PhaseSpec spec,
+            RunStep order,
+            JobDirectory directory,
+            StepContext context,
+            JobReporter reporter) {}
+
+    private StepContext context(ContextFactory about, JobDirectory directory, RunStep order) throws IOException {
+        StepContext context =
+                about.with(directory.clock(contexts.clock().instant())).step(order);
+        boolean hasKeptConfiguration = (order.getBack() || order.getLastGood())
+                && configuration.hasCopy(order.getValuesOrDefault(Values.RELEASE_VERSION, ""));
+        return hasKeptConfiguration ? context.with(StepContext.CONFIGURATION_KEPT, "yes") : context;
+    }
+
+    /** Runs the actions if the backup is intact, the disk has room, and a product that must be stopped is so. */
+    private JobState.Finished runGuarded(Step step, ContextFactory about) throws IOException, InterruptedException {
+        RunStep order = step.order();
         Map<String, String> restorable;
         try {
-            restorable = backups.verified(order, new Progress(contexts.clock(), reporter::transfer));
+            restorable = backups.verified(order, new Progress(contexts.clock(), step.reporter()::transfer));
         } catch (ActionFailure e) {
-            Verdict unfit = Verdict.failed(e.code(), e.message(), "verify the backup", "");
-            return new JobState.Finished(
-                    unfit, StepMeasurements.begin(contexts.clock().instant()));
+            return withoutWork(Verdict.failed(e.code(), e.message(), "verify the backup", ""));
         }
-        RoomCheck room = new RoomCheck(order, id.phase(), context, new Progress(contexts.clock(), reporter::transfer));
-        Optional<Verdict> noRoom = directory.progress().isEmpty() ? room.beforeActions() : Optional.empty();
+        Progress measuring = new Progress(contexts.clock(), step.reporter()::transfer);
+        RoomCheck room = new RoomCheck(order, step.phase(), step.context(), measuring);
+        Optional<Verdict> noRoom = step.directory().progress().isEmpty() ? room.beforeActions() : Optional.empty();
         if (noRoom.isPresent()) {
-            return new JobState.Finished(
-                    noRoom.get(), StepMeasurements.begin(contexts.clock().instant()));
+            return withoutWork(noRoom.get());
         }
-        if (BEGIN_A_TURN.contains(id.phase()) && order.getId().getNode().equals(about.node())) {
+        if (BEGIN_A_TURN.contains(step.phase()) && order.getId().getNode().equals(about.node())) {
             rememberUnits(about.places(), order.getId().getRolloutId());
             errors.beginTurn(order.getId().getRolloutId(), contexts.observation());
         }
-        boolean restores = !order.getValuesOrDefault(Values.HOP_RESTORE, "").isEmpty()
-                || (order.getBack() && id.phase() == Phase.RESTORE);
-        boolean rejoins = !order.getValuesOrDefault(Values.HOP_REJOIN, "").isEmpty();
-        if (restores && id.phase() == Phase.RESTORE) {
-            TestAccount.beforeRestore(contexts.places(), contexts.backup(order));
-        } else if ((restores || rejoins) && id.phase() == Phase.JOIN) {
-            // The node gets data that may be from before its account was made, or may never have had it.
-            TestAccount.mayBeLost(contexts.places());
-        }
+        protectTestAccount(step.phase(), order);
         Optional<JobState.Finished> runsOn =
-                StoppedNodeGuard.ensure(directory, order, phase, context, actions, reporter);
+                StoppedNodeGuard.ensure(step.directory(), order, step.spec(), step.context(), actions, step.reporter());
         if (runsOn.isPresent()) {
             return runsOn.get();
         }
-        JobRunner runner = new JobRunner(
-                directory,
-                phase,
-                context,
-                actions,
-                timeout,
-                reporter,
-                order.getModules() || subjects.isSystem(order.getRecipe()));
-        backups.replaced().begin(order, context);
-        moduleSteps.begin(order, id.phase());
+        JobState.Finished end = runActions(step);
+        if (end.verdict().outcome() != Outcome.DONE) {
+            return end;
+        }
+        Optional<Verdict> failure = room.afterActions();
+        if (failure.isEmpty() && step.phase() == Phase.INSTALL) {
+            failure = flush(Path.of(
+                    step.context().values().text(about.recipe().installation().installed())));
+        }
+        return failure.isPresent()
+                ? new JobState.Finished(failure.get(), end.ledger())
+                : recordSuccess(step, end, restorable);
+    }
+
+    private void protectTestAccount(Phase phase, RunStep order) throws IOException {
+        boolean restores = !order.getValuesOrDefault(Values.HOP_RESTORE, "").isEmpty()
+                || (order.getBack() && phase == Phase.RESTORE);
+        boolean rejoins = !order.getValuesOrDefault(Values.HOP_REJOIN, "").isEmpty();
+        if (restores && phase == Phase.RESTORE) {
+            TestAccount.beforeRestore(contexts.places(), contexts.backup(order));
+        } else if ((restores || rejoins) && phase == Phase.JOIN) {
+            // The node gets data that may be from before its account was made, or may never have had it.
+            TestAccount.mayBeLost(contexts.places());
+        }
+    }
+
+    private JobState.Finished runActions(Step step) throws IOException, InterruptedException {
+        RunStep order = step.order();
+        JobRunner runner = runner(step, order.getModules() || subjects.isSystem(order.getRecipe()));
+        backups.replaced().begin(order, step.context());
+        moduleSteps.begin(order, step.phase());
         JobState.Finished end;
         try {
-            end = phase.on() == PhaseSpec.On.SELF
-                    ? new ConfiguredStep(configuration, directory, order, context, actions, reporter)
-                            .run(id.phase(), runner)
+            end = step.spec().on() == PhaseSpec.On.SELF
+                    ? new ConfiguredStep(
+                                    configuration, step.directory(), order, step.context(), actions, step.reporter())
+                            .run(step.phase(), runner)
                     : runner.run();
         } finally {
-            moduleSteps.end(order, id.phase());
-            if (DISTURB.contains(id.phase())) {
+            moduleSteps.end(order, step.phase());
+            if (DISTURB.contains(step.phase())) {
                 errors.changed(order.getId().getRolloutId(), contexts.observation());
             }
         }
         Map<String, String> replaced =
-                backups.replaced().end(order, context, backups.timeOfRestored(order, id.phase()));
-        end = new JobState.Finished(
-                end.verdict(),
-                end.ledger().withWork(0, replaced).withWork(0, ComposeCall.clientFacts(id.phase(), context)));
-        if (end.verdict().outcome() != Outcome.DONE) {
-            return end;
+                backups.replaced().end(order, step.context(), backups.timeOfRestored(order, step.phase()));
+        Map<String, String> clients = ComposeCall.clientFacts(step.phase(), step.context());
+        return new JobState.Finished(
+                end.verdict(), end.ledger().withWork(0, replaced).withWork(0, clients));
+    }
+
+    private JobRunner runner(Step step, boolean takesFacts) {
+        long timeoutMs = Integer.toUnsignedLong(step.order().getTimeoutMs());
+        Duration timeout = timeoutMs == 0 ? step.spec().within() : Duration.ofMillis(timeoutMs);
+        return new JobRunner(
+                step.directory(), step.spec(), step.context(), actions, timeout, step.reporter(), takesFacts);
+    }
+
+    private JobState.Finished recordSuccess(Step step, JobState.Finished end, Map<String, String> restorable)
+            throws IOException, InterruptedException {
+        if (step.phase() == Phase.BACKUP) {
+            BackupStore.recordMounts(step.context(), contexts.backup(step.order()));
         }
-        noRoom = room.afterActions();
-        if (noRoom.isPresent()) {
-            return new JobState.Finished(noRoom.get(), end.ledger());
-        }
-        if (id.phase() == Phase.INSTALL) {
-            Optional<Verdict> unwritten =
-                    flush(Path.of(context.values().text(recipe.installation().installed())));
-            if (unwritten.isPresent()) {
-                return new JobState.Finished(unwritten.get(), end.ledger());
-            }
-        }
-        if (id.phase() == Phase.BACKUP) {
-            BackupStore.recordMounts(context, contexts.backup(order));
-        }
-        moduleSteps.done(order, id.phase(), end.ledger().facts());
-        Map<String, String> kept = backups.done(
-                order, id.phase(), end.ledger().facts(), contexts.clock().instant());
+        Map<String, String> facts = end.ledger().facts();
+        moduleSteps.done(step.order(), step.phase(), facts);
+        Map<String, String> kept =
+                backups.done(step.order(), step.phase(), facts, contexts.clock().instant());
         return new JobState.Finished(
                 end.verdict(), end.ledger().withWork(0, restorable).withWork(0, kept));
+    }
+
+    private JobState.Finished withoutWork(Verdict verdict) {
+        return new JobState.Finished(
+                verdict, StepMeasurements.begin(contexts.clock().instant()));
     }
 
     /** Syncs the installed files. A step recorded as done is not repeated, so a power failure must not leave them empty. */
@@ -556,8 +583,7 @@ public final class JobManager implements AutoCloseable {
     }
 
     private StepResult ended(JobId id, String token, StepCode code, String message) {
-        StepMeasurements ledger = StepMeasurements.begin(contexts.clock().instant());
-        JobState.Finished end = new JobState.Finished(Verdict.failed(code, message, "", ""), ledger);
+        JobState.Finished end = withoutWork(Verdict.failed(code, message, "", ""));
         return StepResults.of(id.wire(), token, end, contexts.clock().instant());
     }
 

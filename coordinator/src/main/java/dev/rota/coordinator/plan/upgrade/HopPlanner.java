@@ -22,7 +22,6 @@ import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
-import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.SqlStep;
 import dev.rota.coordinator.domain.plan.WindowBinding;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
@@ -51,11 +50,9 @@ import dev.rota.coordinator.plan.mode.ModeDecision;
 import dev.rota.coordinator.plan.mode.ProductNotes;
 import dev.rota.coordinator.plan.mode.SqlSchedule;
 import dev.rota.coordinator.plan.path.Hop;
-import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 
@@ -71,7 +68,8 @@ final class HopPlanner {
     private final ProductNotes notes;
     private final UpgradeData data;
     private final List<String> hopWarnings = new ArrayList<>();
-    private final GateSettings gate;
+    private final Estimates estimates;
+    private final FullStop strategy;
     private final AvailabilityBounds bounds;
     private final TurnsBuilder places = new TurnsBuilder();
     private final List<PlannedHop> planned = new ArrayList<>();
@@ -104,7 +102,10 @@ final class HopPlanner {
         this.todo = todo;
         this.data = new UpgradeData(in);
         this.notes = new ProductNotes(in.recipe(), in.notes());
-        this.gate = request.options().gate().applyTo(in.recipe().monitoring().gate());
+        GateSettings gate =
+                request.options().gate().applyTo(in.recipe().monitoring().gate());
+        this.estimates = new Estimates(in.recipe(), in.measured(), gate);
+        this.strategy = BatchLayout.strategy(in.recipe(), in.cluster().nodes().size());
         this.bounds =
                 AvailabilityBounds.of(request.options(), in.cluster().nodes().size());
     }
@@ -235,103 +236,48 @@ final class HopPlanner {
     }
 
     private Optional<Refused> add(Hop hop, Release target, boolean last) {
+        HopHazards hazards = HopHazards.of(in, hop, target, rehearsals, failures);
+        boolean downgrade = hop.change() == Change.DOWNGRADE;
+        if (downgrade && hazards.failure().isPresent()) {
+            return hazards.failure()
+                    .map(why -> new Refused(RefusalCode.DOWNGRADE, "a downgrade keeps the data, but " + why));
+        }
         HopNotes read = HopNotes.of(in, upgrade, hop, notes);
         SqlSchedule sql = SqlSchedule.of(in, hop, read, notes);
         HopReview review = HopReview.of(in, hop, notes, read);
-        Optional<String> mixed = seen(hop, HopFailure.Kind.MIXED);
-        Optional<String> unreadable = seen(hop, HopFailure.Kind.DATA);
-        Optional<String> refuted = unreadable.or(() -> mixed);
-        if (hop.change() == Change.DOWNGRADE && refuted.isPresent()) {
-            return Optional.of(new Refused(RefusalCode.DOWNGRADE, "a downgrade keeps the data, but " + refuted.get()));
-        }
-        Optional<String> conversion = RehearsalRules.conversion(
-                        rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact())
-                .or(() -> unreadable);
-        // In soft mode, later nodes may back up converted data. Nodes that join need only the first backup.
-        var rehearsed = RehearsalRules.hazard(rehearsals, in.cluster().name(), hop.from(), hop.to(), target.artifact())
-                .or(() -> mixed.map(why -> new Reason(Reason.Code.SCHEMA_HAZARD, why, true)))
-                .or(() -> conversion
-                        .filter(why -> in.recipe().clustering().dataShared() || !BatchLayout.joins(in.recipe()))
-                        .map(why -> new Reason(Reason.Code.SCHEMA_HAZARD, why, true)));
-        ModeDecision decision = ModeDecision.of(in, request, upgrade, hop, target, read, review, sql, rehearsed);
+        ModeDecision decision =
+                ModeDecision.of(in, request, upgrade, hop, target, read, review, sql, hazards.forbidsSoft());
         Optional<Refused> refused = refused(decision, hop);
         if (refused.isPresent()) {
             return refused;
         }
-        boolean whole = !planned.isEmpty() || decision.mode() == Mode.FULL_STOP;
         boolean soft = decision.mode() == Mode.SOFT;
-        List<Inventory.Node> nodes = whole ? in.selected(request.options().selection()) : todo;
-        List<TurnOrder.Turn> turns = soft
-                ? TurnOrder.soft(
-                        in,
-                        request.options(),
-                        nodes,
-                        true,
-                        BatchLayout.migratesOnce(in.recipe()),
-                        hop.change() == Change.DOWNGRADE)
-                : TurnOrder.fullStop(in, nodes);
-        List<List<String>> order = turns.stream().map(TurnOrder.Turn::nodes).toList();
-        List<String> oneByOne = order.stream().flatMap(List::stream).toList();
-        FullStop strategy =
-                BatchLayout.strategy(in.recipe(), in.cluster().nodes().size());
-        Estimates estimates = new Estimates(in.recipe(), in.measured(), gate);
-        boolean finalizes = !partial
-                && hop.change() != Change.DOWNGRADE
-                && !(last && request.options().deferFinalize());
-        Set<String> migrated = data.migrated(hop);
-        BatchLayout.Scope scope = new BatchLayout.Scope(
-                OperationKind.UPGRADE, planned.isEmpty() ? in.stopped() : List.of(), finalizes, migrated);
-        List<Topology.Wave> waves = in.topology().waves(oneByOne);
-        List<Plan.Batch> work = soft
-                ? BatchLayout.soft(in.recipe(), order, estimates, scope)
-                : EarlyReturn.of(
-                        BatchLayout.fullStop(in.recipe(), strategy, oneByOne, waves, estimates, scope),
-                        in.recipe(),
-                        request.options(),
-                        waves.size() == 1,
-                        true);
+        List<TurnOrder.Turn> turns = turns(soft, downgrade);
+        List<Plan.Batch> work = work(hop, turns, soft, last);
         Optional<Refused> unprotected = withoutBackup(hop, work, soft);
         if (unprotected.isPresent()) {
             return unprotected;
         }
         SqlLayout layout = new SqlLayout(in.recipe(), decision.mode(), sql, work);
-        List<Plan.Batch> own = layout.batches();
-        String obstacle = planned.isEmpty() ? rollbackObstacle() : "";
         int first = batches.size();
-
         if (partial && !layout.steps(first).isEmpty()) {
-            return Optional.of(
-                    new Refused(
-                            RefusalCode.SELECTION,
-                            "the upgrade to " + hop.to()
-                                    + " changes the shared database, so no node may stay behind; plan without --nodes and --exclude"));
+            String why = "the upgrade to " + hop.to()
+                    + " changes the shared database, so no node may stay behind; plan without --nodes and --exclude";
+            return Optional.of(new Refused(RefusalCode.SELECTION, why));
         }
-        // Steps that are due after the last node belong to the plan that upgrades it.
-        int lastTurn = first
-                + IntStream.range(0, own.size())
-                        .filter(i -> own.get(i).has(Phase.VERIFY))
-                        .max()
-                        .orElse(0);
-        ManualSteps.of(in.recipe(), hop, read, decision.mode(), manual.size(), first, layout).stream()
-                .filter(step -> !partial || step.beforeBatch() <= lastTurn)
-                .forEach(manual::add);
-        List<String> done = oneByOne.stream().filter(migrated::contains).toList();
-        if (!done.isEmpty() && in.recipe().phases().containsKey(Phase.MIGRATE)) {
-            hopWarnings.add("the migration to " + hop.to() + " has already run"
-                    + (BatchLayout.migratesOnce(in.recipe()) ? "" : " on " + NameLists.text(done))
-                    + ", and is not repeated");
-        }
+        addManualSteps(hop, read, decision.mode(), layout);
+        warnOfEarlierMigration(hop, turns);
+        hopWarnings.addAll(hazards.warnings(decision));
         findings.addAll(read.citations());
         review.list().ifPresent(reviewLists::add);
         sqlSteps.addAll(layout.steps(first));
-        places.add(turns, first, own, soft && request.options().canaries().pauseAfter());
-        batches.addAll(own);
-        conversion.filter(why -> rehearsed.isEmpty()).ifPresent(hopWarnings::add);
-        refuted.filter(why -> rehearsed
-                        .filter(reason -> !decision.reasons().contains(reason))
-                        .isPresent())
-                .ifPresent(hopWarnings::add);
-        boolean converts = rehearsed.isPresent() || conversion.isPresent();
+        places.add(
+                turns,
+                first,
+                layout.batches(),
+                soft && request.options().canaries().pauseAfter());
+        batches.addAll(layout.batches());
+        String obstacle = planned.isEmpty() ? rollbackObstacle() : "";
         planned.add(new PlannedHop(
                 hop.from(),
                 hop.to(),
@@ -340,27 +286,65 @@ final class HopPlanner {
                 strategy,
                 decision.reasons(),
                 hop.scripts(),
-                hop.change() == Change.DOWNGRADE,
+                downgrade,
                 target.artifact(),
-                RollbackNotes.of(in, hop, decision, read, own, obstacle, converts),
-                RollbackPaths.of(in, hop, decision, planned, estimates, obstacle, converts),
+                RollbackNotes.of(in, hop, decision, read, layout.batches(), obstacle, hazards.converts()),
+                RollbackPaths.of(in, hop, decision, planned, estimates, obstacle, hazards.converts()),
                 Optional.empty()));
         return Optional.empty();
     }
 
-    /** Describes the evidence from production against the hop, or against the upgrade that it reverses. */
-    private Optional<String> seen(Hop hop, HopFailure.Kind kind) {
-        boolean down = hop.change() == Change.DOWNGRADE;
-        return in.release(down ? hop.from() : hop.to())
-                .map(newer -> new HopFailure.Key(
-                        in.recipe().name(),
-                        down ? hop.to() : hop.from(),
-                        newer.version(),
-                        newer.artifact().sha256()))
-                .flatMap(key -> failures.stream()
-                        .filter(f -> f.hop().equals(key) && f.kind() == kind)
-                        .findFirst())
-                .map(HopFailure::withRemedy);
+    /** Only a soft first hop leaves out the selected nodes that already run the target. */
+    private List<TurnOrder.Turn> turns(boolean soft, boolean downgrade) {
+        List<Inventory.Node> nodes =
+                soft && planned.isEmpty() ? todo : in.selected(request.options().selection());
+        return soft
+                ? TurnOrder.soft(in, request.options(), nodes, true, BatchLayout.migratesOnce(in.recipe()), downgrade)
+                : TurnOrder.fullStop(in, nodes);
+    }
+
+    private static List<String> nodes(List<TurnOrder.Turn> turns) {
+        return turns.stream().flatMap(turn -> turn.nodes().stream()).toList();
+    }
+
+    /** The hop's batches, without its SQL steps. */
+    private List<Plan.Batch> work(Hop hop, List<TurnOrder.Turn> turns, boolean soft, boolean last) {
+        boolean finalizes = !partial
+                && hop.change() != Change.DOWNGRADE
+                && !(last && request.options().deferFinalize());
+        BatchLayout.Scope scope = new BatchLayout.Scope(
+                OperationKind.UPGRADE, planned.isEmpty() ? in.stopped() : List.of(), finalizes, data.migrated(hop));
+        if (soft) {
+            return BatchLayout.soft(
+                    in.recipe(), turns.stream().map(TurnOrder.Turn::nodes).toList(), estimates, scope);
+        }
+        List<Topology.Wave> waves = in.topology().waves(nodes(turns));
+        List<Plan.Batch> fullStop = BatchLayout.fullStop(in.recipe(), strategy, nodes(turns), waves, estimates, scope);
+        return EarlyReturn.of(fullStop, in.recipe(), request.options(), waves.size() == 1, true);
+    }
+
+    /** Steps that are due after the last node belong to the plan that upgrades it. */
+    private void addManualSteps(Hop hop, HopNotes read, Mode mode, SqlLayout layout) {
+        int first = batches.size();
+        List<Plan.Batch> own = layout.batches();
+        int lastTurn = first
+                + IntStream.range(0, own.size())
+                        .filter(i -> own.get(i).has(Phase.VERIFY))
+                        .max()
+                        .orElse(0);
+        ManualSteps.of(in.recipe(), hop, read, mode, manual.size(), first, layout).stream()
+                .filter(step -> !partial || step.beforeBatch() <= lastTurn)
+                .forEach(manual::add);
+    }
+
+    private void warnOfEarlierMigration(Hop hop, List<TurnOrder.Turn> turns) {
+        List<String> done =
+                nodes(turns).stream().filter(data.migrated(hop)::contains).toList();
+        if (!done.isEmpty() && in.recipe().phases().containsKey(Phase.MIGRATE)) {
+            hopWarnings.add("the migration to " + hop.to() + " has already run"
+                    + (BatchLayout.migratesOnce(in.recipe()) ? "" : " on " + NameLists.text(done))
+                    + ", and is not repeated");
+        }
     }
 
     /** A stopped node may go without a backup only while other nodes or their backups hold the data that it changes. */
