@@ -36,6 +36,7 @@ import dev.rota.coordinator.rollout.state.UnknownSteps;
 import dev.rota.coordinator.service.view.RolloutViews;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -352,6 +353,6 @@ final class Holds {
         Predicate<String> connected = node -> true;
         return ExplanationView.text(
                 RolloutViews.explanation("chat-1", s, WaitExplanation.explain(s, calendar, connected, now)),
-                new Page(WIDTH, false, now.plusSeconds(90)));
+                new Page(WIDTH, false, now.plusSeconds(90), ZoneOffset.UTC));
     }
 }

@@ -27,6 +27,7 @@ import dev.rota.coordinator.plan.upgrade.UpgradePlanner;
 import dev.rota.coordinator.service.view.PlanViews;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,7 @@ import java.util.stream.Stream;
 /** A cluster of a built-in recipe, a catalogue with notes, and what {@code rota plan} says about them. */
 final class Planning {
     private static final Instant NOW = Instant.parse("2026-03-01T12:00:00Z");
-    private static final Page PAGE = new Page(120, false, NOW);
+    private static final Page PAGE = new Page(120, false, NOW, ZoneOffset.UTC);
 
     private final Recipe recipe;
     private final Version from;

@@ -56,6 +56,7 @@ import dev.rota.wire.operator.v1.RolloutList;
 import dev.rota.wire.operator.v1.Status;
 import dev.rota.wire.operator.v1.Window;
 import dev.rota.wire.operator.v1.WindowPreview;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -63,9 +64,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ViewGoldenTest {
-    private static final Page WIDE = new Page(Page.UNLIMITED, false, NOON.plusSeconds(30));
-    private static final Page NARROW = new Page(60, false, NOON.plusSeconds(30));
-    private static final Page COLOURED = new Page(100, true, NOON.plusSeconds(30));
+    private static final Page WIDE = new Page(Page.UNLIMITED, false, NOON.plusSeconds(30), ZoneOffset.UTC);
+    private static final Page NARROW = new Page(60, false, NOON.plusSeconds(30), ZoneOffset.UTC);
+    private static final Page COLOURED = new Page(100, true, NOON.plusSeconds(30), ZoneOffset.UTC);
 
     record View<M extends Message>(String name, M message, BiFunction<M, Page, String> view) {
         String on(Page page) {
@@ -305,7 +306,7 @@ class ViewGoldenTest {
     @ParameterizedTest
     @MethodSource("views")
     void coloursChangeNothingButColours(View<?> view) {
-        String plain = view.on(new Page(COLOURED.width(), false, COLOURED.now()));
+        String plain = view.on(new Page(COLOURED.width(), false, COLOURED.now(), ZoneOffset.UTC));
 
         String coloured = view.on(COLOURED);
 

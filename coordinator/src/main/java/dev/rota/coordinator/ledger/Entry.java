@@ -223,10 +223,6 @@ public sealed interface Entry {
             known = List.copyOf(known);
         }
 
-        public RolloutStarted(String requestId, String rolloutId, String planId, String by, Instant at) {
-            this(requestId, rolloutId, planId, by, at, List.of(), CalendarAdmission.FREE);
-        }
-
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.visit(this);

@@ -35,11 +35,6 @@ public record Script(
         finallySteps = List.copyOf(finallySteps);
     }
 
-    /** A script that runs once and has no {@code finally}. */
-    public Script(String name, String digest, String once, String window, List<Step> steps) {
-        this(name, digest, once, window, steps, List.of(), false);
-    }
-
     /**
      * One step of a script.
      *

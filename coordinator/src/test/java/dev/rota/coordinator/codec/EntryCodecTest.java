@@ -84,7 +84,7 @@ class EntryCodecTest {
         all.put("plan-restart", new Entry.PlanMade("q2", restarting()));
         all.put("plan-reload", new Entry.PlanMade("q2", States.reloading()));
         all.put("plan-patch", new Entry.PlanMade("q2", States.patching()));
-        all.put("start", new Entry.RolloutStarted("q3", "r1", "p1", "ann", AT));
+        all.put("start", new Entry.RolloutStarted("q3", "r1", "p1", "ann", AT, List.of(), CalendarAdmission.FREE));
         for (Outcome o : Outcome.values()) {
             all.put("report-" + o.label(), changed(reported(o)));
         }
@@ -161,9 +161,9 @@ class EntryCodecTest {
                                 .plan()));
         all.putAll(CalendarSamples.entries());
         all.put("plan-bound", new Entry.PlanMade("q2", CalendarSamples.bound(fixed(shop.plan()))));
-        Script script = new Script("night", "5".repeat(64), "", "sunday", List.of(tell()));
+        Script script = new Script("night", "5".repeat(64), "", "sunday", List.of(tell()), List.of(), false);
         all.put("run-started", new Entry.RunStarted("q13", script, "ann", AT));
-        Script patches = new Script("patches", "5".repeat(64), "", "", List.of(patch()));
+        Script patches = new Script("patches", "5".repeat(64), "", "", List.of(patch()), List.of(), false);
         all.put("run-patches", new Entry.RunStarted("q13", patches, "ann", AT));
         all.put("run-changed", new Entry.RunChanged("q14", "night-1", 3, new RunEvent.Resumed(script, "ann", AT)));
         return all;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
@@ -12,6 +13,7 @@ import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RolloutHistoryTest {
@@ -23,7 +25,7 @@ class RolloutHistoryTest {
                 .until(r -> r.status().ended());
         Plan next = Situation.of("shop", "23.04", "23.10", "n1", "n2").plan();
         d.apply(new Entry.PlanMade("", next));
-        d.apply(new Entry.RolloutStarted("", LATER, next.id(), "ann", d.now()));
+        d.apply(new Entry.RolloutStarted("", LATER, next.id(), "ann", d.now(), List.of(), CalendarAdmission.FREE));
         assertThat(d.rejection()).isEmpty();
         return d;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -100,7 +101,7 @@ class CatalogueEntriesTest {
         Plan plan = planned();
         withdraw("", "loses carts");
 
-        assertThat(apply(new Entry.RolloutStarted("", "r1", plan.id(), "ann", T0)))
+        assertThat(apply(new Entry.RolloutStarted("", "r1", plan.id(), "ann", T0, List.of(), CalendarAdmission.FREE)))
                 .isEqualTo("RELEASE_WITHDRAWN");
         assertThat(reason).isEqualTo("shop 23.04 was withdrawn after the plan was made: loses carts");
     }
@@ -127,7 +128,7 @@ class CatalogueEntriesTest {
                 .isEqualTo(
                         "shop 23.04 is still needed: plan " + plan.id().substring(0, 12)
                                 + " of cluster chat installs it and has not been completed; apply it, or make another plan for the cluster");
-        apply(new Entry.RolloutStarted("", "r1", plan.id(), "ann", T0));
+        apply(new Entry.RolloutStarted("", "r1", plan.id(), "ann", T0, List.of(), CalendarAdmission.FREE));
         assertThat(remove("")).isEqualTo("RELEASE_NEEDED");
         assertThat(reason).contains("rollout r1 of cluster chat is running and installs it");
         apply(new Entry.RolloutChanged("", "r1", 1, new Event.Controlled(Control.ABORT, "ann", T0)));
@@ -181,7 +182,7 @@ class CatalogueEntriesTest {
     }
 
     private RolloutState begun() {
-        apply(new Entry.RolloutStarted("", "r1", planned().id(), "ann", T0));
+        apply(new Entry.RolloutStarted("", "r1", planned().id(), "ann", T0, List.of(), CalendarAdmission.FREE));
         return Objects.requireNonNull(state.rollouts().get("r1"));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -57,7 +58,7 @@ class CoordinatorStateMachineTest {
     }
 
     private static Entry start(String request, String rollout, Plan plan) {
-        return new Entry.RolloutStarted(request, rollout, plan.id(), "ann", T0);
+        return new Entry.RolloutStarted(request, rollout, plan.id(), "ann", T0, List.of(), CalendarAdmission.FREE);
     }
 
     private static Plan laterPlan(Duration later) {
@@ -164,7 +165,8 @@ class CoordinatorStateMachineTest {
 
     @Test
     void whatIsNotThereIsNamed() {
-        assertThat(apply(new Entry.RolloutStarted("", "r1", "none", "ann", T0))).isEqualTo("NO_PLAN");
+        assertThat(apply(new Entry.RolloutStarted("", "r1", "none", "ann", T0, List.of(), CalendarAdmission.FREE)))
+                .isEqualTo("NO_PLAN");
         assertThat(apply(new Entry.RolloutChanged("", "r1", 0, new Event.TimePassed(T0))))
                 .isEqualTo("NO_ROLLOUT");
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.fixture.Drive;
@@ -13,6 +14,7 @@ import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MixedVersionsTest {
@@ -39,7 +41,8 @@ class MixedVersionsTest {
         Plan rest = shop().runs("n1", "23.04").plan();
         Drive next = Drive.at(d.state(), d.now().plusSeconds(3600));
         next.apply(new Entry.PlanMade("", rest));
-        next.apply(new Entry.RolloutStarted("q1", "r2", rest.id(), "ann", next.now()));
+        next.apply(
+                new Entry.RolloutStarted("q1", "r2", rest.id(), "ann", next.now(), List.of(), CalendarAdmission.FREE));
         assertThat(MixedVersions.of(next.state(), "chat"))
                 .hasValueSatisfying(m -> assertThat(m.since()).isEqualTo(since));
     }

@@ -263,7 +263,7 @@ class NotificationRulesTest {
         Plan bound = Night.bound(plan, WindowBinding.AtClose.HOLD);
         drive.apply(new Entry.InventoryDeclared(shop.inventory()));
         drive.apply(new Entry.PlanMade("", bound));
-        drive.apply(new Entry.RolloutStarted("", Drive.ID, bound.id(), "ann", T0));
+        drive.apply(new Entry.RolloutStarted("", Drive.ID, bound.id(), "ann", T0, List.of(), CalendarAdmission.FREE));
         drive.untilGating("n1", Phase.LEAVE);
         told.clear();
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
@@ -320,14 +321,21 @@ class SelfUpgradeTest {
         Drive product = Drive.of(shop);
 
         product.apply(new Entry.PlanMade("", self));
-        product.apply(new Entry.RolloutStarted("", "self-upgrade-2", self.id(), "ada", product.now()));
+        product.apply(new Entry.RolloutStarted(
+                "", "self-upgrade-2", self.id(), "ada", product.now(), List.of(), CalendarAdmission.FREE));
         assertThat(product.rejection()).isEqualTo("CLUSTER_BUSY");
 
         apply(wire);
         Drive rota = Drive.at(fleet.runtime().state(), product.now());
         rota.apply(new Entry.PlanMade("", product.rollout().plan()));
         assertThat(rota.apply(new Entry.RolloutStarted(
-                        "", "chat-2", product.rollout().plan().id(), "ada", rota.now())))
+                        "",
+                        "chat-2",
+                        product.rollout().plan().id(),
+                        "ada",
+                        rota.now(),
+                        List.of(),
+                        CalendarAdmission.FREE)))
                 .asString()
                 .contains("CLUSTER_BUSY", "Rota is upgrading itself: rollout self-upgrade-1 is running");
     }

@@ -8,6 +8,7 @@ import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Observations;
@@ -72,7 +73,7 @@ class ExplainTest {
 
     @Test
     void aPlanThatCannotStartSaysAllThatKeepsItFromStarting() {
-        receive(new Entry.RolloutStarted("", "r1", soft.id(), "ann", Situation.T0));
+        receive(new Entry.RolloutStarted("", "r1", soft.id(), "ann", Situation.T0, List.of(), CalendarAdmission.FREE));
 
         Explanation why = why(stop.id().substring(0, 12));
 
@@ -87,7 +88,7 @@ class ExplainTest {
 
     @Test
     void aPlanThatWasAppliedLeadsToItsRollout() {
-        receive(new Entry.RolloutStarted("", "r1", soft.id(), "ann", Situation.T0));
+        receive(new Entry.RolloutStarted("", "r1", soft.id(), "ann", Situation.T0, List.of(), CalendarAdmission.FREE));
 
         Explanation why = why(soft.id());
 
@@ -150,7 +151,7 @@ class ExplainTest {
     @Test
     void aRolloutThatHasEndedSaysHow() {
         receive(
-                new Entry.RolloutStarted("", "r1", soft.id(), "ann", Situation.T0),
+                new Entry.RolloutStarted("", "r1", soft.id(), "ann", Situation.T0, List.of(), CalendarAdmission.FREE),
                 new Entry.RolloutChanged("", "r1", 1, new Event.Controlled(Event.Control.PAUSE, "ann", Situation.T0)));
 
         assertThat(why("r1").getState()).isEqualTo("pausing");

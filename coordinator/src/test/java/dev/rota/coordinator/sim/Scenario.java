@@ -3,6 +3,7 @@ package dev.rota.coordinator.sim;
 import dev.rota.contract.Recipes;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Canaries;
@@ -239,7 +240,8 @@ record Scenario(String name, Plan plan, Inventory inventory, Recipes recipes, Li
                         "ann"))
                 .forEach(release -> entries.add(new Entry.ReleaseAdded("", release)));
         entries.add(new Entry.PlanMade("q1", plan));
-        entries.add(new Entry.RolloutStarted("q2", World.ROLLOUT, plan.id(), "ann", Situation.T0));
+        entries.add(new Entry.RolloutStarted(
+                "q2", World.ROLLOUT, plan.id(), "ann", Situation.T0, List.of(), CalendarAdmission.FREE));
         return entries;
     }
 }

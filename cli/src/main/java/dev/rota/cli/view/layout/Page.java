@@ -2,7 +2,6 @@ package dev.rota.cli.view.layout;
 
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 
 /**
  * The width, colour support, current time and time zone used for rendering.
@@ -21,11 +20,6 @@ public record Page(int width, boolean colours, Instant now, ZoneId zone) {
 
     public Page {
         width = Math.max(width, NARROWEST);
-    }
-
-    /** A page in UTC. */
-    public Page(int width, boolean colours, Instant now) {
-        this(width, colours, now, ZoneOffset.UTC);
     }
 
     /** The text in the colour of its tone. */

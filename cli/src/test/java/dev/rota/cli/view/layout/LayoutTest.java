@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LayoutTest {
-    private static final Page NARROW = new Page(40, false, Instant.EPOCH);
+    private static final Page NARROW = new Page(40, false, Instant.EPOCH, ZoneOffset.UTC);
 
     @ParameterizedTest
     @CsvSource({"abc, 3", "Zürich, 6", "Zu\u0308rich, 6", "東京, 4", "한국, 4", "😀, 2", "'', 0"})

@@ -14,13 +14,14 @@ import dev.rota.wire.operator.v1.PlannedModule;
 import dev.rota.wire.operator.v1.SqlStep;
 import dev.rota.wire.operator.v1.Undo;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanViewTest {
-    private static final Page PAGE = new Page(100, false, Instant.EPOCH);
+    private static final Page PAGE = new Page(100, false, Instant.EPOCH, ZoneOffset.UTC);
     private static final Plan PLAN = PlanSamples.withOneHop(Plan.newBuilder()
             .setFrom("23.01")
             .setTo("24.12")
@@ -188,7 +189,7 @@ class PlanViewTest {
     private static String summary(Plan.Builder plan) {
         return PlanView.text(
                 plan.getHopsCount() > 0 ? plan.build() : PlanSamples.withOneHop(plan),
-                new Page(Page.UNLIMITED, false, Instant.EPOCH),
+                new Page(Page.UNLIMITED, false, Instant.EPOCH, ZoneOffset.UTC),
                 false);
     }
 

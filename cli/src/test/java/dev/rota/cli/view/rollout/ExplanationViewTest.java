@@ -7,13 +7,14 @@ import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Hold;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The first five lines must be enough to resolve a hold. */
 class ExplanationViewTest {
-    private static final Page PAGE = new Page(100, false, Instant.EPOCH);
+    private static final Page PAGE = new Page(100, false, Instant.EPOCH, ZoneOffset.UTC);
     private static final String CAUSE = "n2 failed to start: the process exited (Exec format error)";
     private static final Answer RETRY = answer("retry", "fix the cause on n2, then retry the step");
     private static final Answer ABORT = answer("abort", "end the rollout");

@@ -92,7 +92,7 @@ class RolloutChangeTrackerTest {
     }
 
     private List<String> lines(Rollout rollout) {
-        Page page = new Page(Page.UNLIMITED, false, Samples.NOON);
+        Page page = new Page(Page.UNLIMITED, false, Samples.NOON, ZoneOffset.UTC);
         return changes.take(rollout).stream()
                 .map(change -> change.line(RolloutChangeTracker.nodeWidth(rollout), page))
                 .toList();
@@ -129,7 +129,7 @@ class RolloutChangeTrackerTest {
         Rollout never = Samples.running().toBuilder()
                 .setBinding(Binding.newBuilder().setAlarm("the openings that come are over before 'upgrade n3'"))
                 .build();
-        Page page = new Page(100, false, Samples.NOON);
+        Page page = new Page(100, false, Samples.NOON, ZoneOffset.UTC);
 
         assertThat(LiveView.lines(never, "", 24, page))
                 .contains("NEVER_FITS the openings that come are over before 'upgrade n3'");

@@ -6,12 +6,13 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Rollout;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WaitViewTest {
-    private static final Page PAGE = new Page(80, false, Instant.EPOCH);
+    private static final Page PAGE = new Page(80, false, Instant.EPOCH, ZoneOffset.UTC);
 
     private static Rollout waiting(String lastLine) {
         Rollout.Builder rollout = Rollout.newBuilder().setServiceDown("no quorum");
@@ -42,7 +43,7 @@ class WaitViewTest {
     @Test
     void plainOutputRepeatsOnlyAChangedWaitAfterAMinute() {
         WaitNotices notices = new WaitNotices();
-        Page later = new Page(80, false, Instant.ofEpochSecond(60));
+        Page later = new Page(80, false, Instant.ofEpochSecond(60), ZoneOffset.UTC);
         assertThat(notices.due(waiting("a"), PAGE).get(0)).contains("no quorum");
         assertThat(notices.due(waiting("b"), PAGE)).isEmpty();
         assertThat(notices.due(waiting("a"), later)).isEmpty();

@@ -18,11 +18,6 @@ public record SmokeReport(
         List<String> failedChecks,
         List<LoggedError> errors,
         boolean withoutLogins) {
-    /** The report of a node without an error log. */
-    public SmokeReport(List<String> tests, SortedMap<String, String> failures, List<String> failedChecks) {
-        this(tests, failures, failedChecks, List.of(), false);
-    }
-
     /** The item under which agents report that a test ran out of time. */
     private static final String TIME_LIMIT = "/time limit";
 

@@ -3,6 +3,7 @@ package dev.rota.coordinator.grpc.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.grpc.transport.LeaderRedirect;
@@ -45,7 +46,8 @@ class WatchHandoverTest {
         for (Entry entry : List.of(
                 new Entry.InventoryDeclared(shop.inventory()),
                 new Entry.PlanMade("", plan),
-                new Entry.RolloutStarted("", "r1", plan.id(), "ann", Situation.T0))) {
+                new Entry.RolloutStarted(
+                        "", "r1", plan.id(), "ann", Situation.T0, List.of(), CalendarAdmission.FREE))) {
             harness.journal().receive(entry);
         }
     }

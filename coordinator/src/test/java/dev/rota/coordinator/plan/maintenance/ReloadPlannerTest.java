@@ -304,7 +304,9 @@ class ReloadPlannerTest {
         shop.inputs()
                 .observations()
                 .forEach((node, o) -> shop.see(
-                        node, o.withSmoke(Optional.of(new SmokeReport(List.of(tests), new TreeMap<>(), List.of())))));
+                        node,
+                        o.withSmoke(Optional.of(
+                                new SmokeReport(List.of(tests), new TreeMap<>(), List.of(), List.of(), false)))));
         var reload = new OperationRequest.Reload(List.of(), "", Optional.empty(), "", attended);
         return ((PlanResult.Planned) reloads.result(
                         new PlanRequest("chat", reload, shop.request().options(), false)))

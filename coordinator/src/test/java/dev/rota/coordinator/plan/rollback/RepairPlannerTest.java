@@ -10,6 +10,7 @@ import dev.rota.coordinator.codec.domain.StoredPlans;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -121,7 +122,8 @@ class RepairPlannerTest {
 
         Drive repair = Drive.at(d.state(), d.now());
         repair.apply(new Entry.PlanMade("", plan));
-        repair.apply(new Entry.RolloutStarted("q1", "r2", plan.id(), "ann", d.now()));
+        repair.apply(
+                new Entry.RolloutStarted("q1", "r2", plan.id(), "ann", d.now(), List.of(), CalendarAdmission.FREE));
         assertThat(repair.state().clusterFacts().leftOver("chat")).isEmpty();
         RolloutState r2 = repair.state().rollout("r2").orElseThrow();
         assertThat(r2.compensations()).hasSize(3);
@@ -215,7 +217,8 @@ class RepairPlannerTest {
         Drive repair = Drive.at(d.state(), d.now());
         Plan addressed = PlanCodec.address(plan);
         repair.apply(new Entry.PlanMade("", addressed));
-        repair.apply(new Entry.RolloutStarted("q1", "r2", addressed.id(), "ann", d.now()));
+        repair.apply(new Entry.RolloutStarted(
+                "q1", "r2", addressed.id(), "ann", d.now(), List.of(), CalendarAdmission.FREE));
         Drive alone = Repairing.drive(repair.state(), "r2", d.now());
         assertThat(alone.state().rollout("r2").orElseThrow().status()).isInstanceOf(Succeeded.class);
         assertThat(alone.state().clusterFacts().leftOver("chat")).isEmpty();

@@ -6,6 +6,7 @@ import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
@@ -257,7 +258,8 @@ class CompensationTest {
         Situation again = desk().mode(Mode.FULL_STOP);
         Drive next = Drive.at(after, d.now());
         next.apply(new Entry.PlanMade("", again.plan()));
-        next.apply(new Entry.RolloutStarted("", "r2", again.plan().id(), "ann", d.now()));
+        next.apply(new Entry.RolloutStarted(
+                "", "r2", again.plan().id(), "ann", d.now(), List.of(), CalendarAdmission.FREE));
         RolloutState r2 = next.state().rollout("r2").orElseThrow();
         assertThat(r2.compensations()).extracting(Compensation::id).startsWith("r1/n2/stop");
         assertThat(leftOver(next)).isEmpty();

@@ -315,7 +315,9 @@ class NodeChangesTest {
                 "d".repeat(64),
                 "",
                 "",
-                List.of(new Script.Step("", new Task.Operation(upgrade.request()), false, Optional.empty())));
+                List.of(new Script.Step("", new Task.Operation(upgrade.request()), false, Optional.empty())),
+                List.of(),
+                false);
         Proposer proposer = coordinator.proposer();
         proposer.submit(() -> proposer.propose(new Entry.RunStarted(id(), script, "ada", Shop.NOON)))
                 .join();
