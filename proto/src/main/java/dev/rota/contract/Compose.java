@@ -17,7 +17,7 @@ public final class Compose {
     public static final String IMAGE_SUFFIX = ".rota-image.tar";
 
     /** The script is not part of a recipe's digest, so that an operator's recipe keeps its digest across upgrades of Rota. */
-    static final String SCRIPT = "rota-compose";
+    public static final String SCRIPT = "rota-compose";
 
     private Compose() {}
 

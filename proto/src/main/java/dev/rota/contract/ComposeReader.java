@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads the section {@code compose}, and turns the actions and conditions for containers into calls of the {@link Compose} script. */
-final class ComposeReader {
+public final class ComposeReader {
     private static final List<String> SECTION_KEYS = List.of("images", "with", "skip");
     private static final List<String> VERSIONS = List.of(Values.RELEASE_VERSION, Values.RELEASE_PREVIOUS);
 
@@ -19,12 +19,12 @@ final class ComposeReader {
 
     private final TemplateCheck templates;
 
-    ComposeReader(TemplateCheck templates) {
+    public ComposeReader(TemplateCheck templates) {
         this.templates = templates;
     }
 
     /** The recipe's own variables, and those that the script reads. */
-    Map<String, String> environment(YamlNode section, Map<String, String> own) {
+    public Map<String, String> environment(YamlNode section, Map<String, String> own) {
         YamlMap map = section.map();
         map.allowOnly(RequestReader.concat(SECTION_KEYS, OPTIONAL_KEYS).toArray(String[]::new));
         Map<String, String> all = new LinkedHashMap<>(own);

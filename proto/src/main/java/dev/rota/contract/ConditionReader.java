@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads the conditions of {@code health}, {@code smoke}, {@code unless} and {@code until}. */
-final class ConditionReader {
+public final class ConditionReader {
     private static final List<String> KINDS = List.of(
             "run", "http", "tcp", "file", "members", "process", "link", "version", "free", "backup_fits", "compose");
     private static final List<String> OTHERS =
@@ -22,14 +22,14 @@ final class ConditionReader {
     private final RequestReader requests;
     private final boolean membersKnown;
 
-    ConditionReader(TemplateCheck templates, boolean membersKnown) {
+    public ConditionReader(TemplateCheck templates, boolean membersKnown) {
         this.templates = templates;
         this.requests = new RequestReader(templates);
         this.membersKnown = membersKnown;
     }
 
     /** At least one condition. */
-    List<Condition> list(YamlNode node) {
+    public List<Condition> list(YamlNode node) {
         if (node.isList() && node.list().isEmpty()) {
             node.problem("expected at least one condition");
         }
@@ -37,7 +37,7 @@ final class ConditionReader {
     }
 
     /** The tests of a list that follows earlier ones. A test without a title is named by its position. */
-    List<SmokeTest> smokeTests(YamlNode list, List<SmokeTest> earlier) {
+    public List<SmokeTest> smokeTests(YamlNode list, List<SmokeTest> earlier) {
         List<SmokeTest> all = new ArrayList<>(earlier);
         for (YamlNode item : list.list()) {
             YamlMap map = item.map();

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Reads the phases of a recipe. */
-final class PhaseReader {
+public final class PhaseReader {
     private static final Duration MIN_WITHIN = Duration.ofMillis(10);
     private static final Duration MAX_WITHIN = Duration.ofHours(24);
     private static final Duration MIN_EVERY = Duration.ofMillis(10);
@@ -70,7 +70,7 @@ final class PhaseReader {
     private final boolean modules;
 
     /** {@code system} marks the recipe {@code system}, whose stage phase blocks other package updates and so may have an undo. */
-    PhaseReader(TemplateCheck templates, boolean membersKnown, boolean system) {
+    public PhaseReader(TemplateCheck templates, boolean membersKnown, boolean system) {
         this(templates, membersKnown, system, false);
     }
 
@@ -82,11 +82,11 @@ final class PhaseReader {
     }
 
     /** A reader for the phases of the section {@code modules}, which each node runs without a peer. */
-    static PhaseReader ofModules(TemplateCheck templates, boolean membersKnown) {
+    public static PhaseReader ofModules(TemplateCheck templates, boolean membersKnown) {
         return new PhaseReader(templates, membersKnown, false, true);
     }
 
-    Map<Phase, PhaseSpec> read(YamlNode node) {
+    public Map<Phase, PhaseSpec> read(YamlNode node) {
         YamlMap map = node.map();
         if (node.isMap() && map.keys().isEmpty()) {
             node.problem("expected at least one phase");
@@ -102,7 +102,7 @@ final class PhaseReader {
     }
 
     /** Reads the phases of the section {@code rollback}. */
-    Map<Phase, PhaseSpec> readRollback(YamlNode node) {
+    public Map<Phase, PhaseSpec> readRollback(YamlNode node) {
         Map<Phase, PhaseSpec> phases = read(node);
         Set<Phase> back = modules ? MODULES_BACK : BACK_PHASES;
         phases.values().stream()
@@ -122,12 +122,12 @@ final class PhaseReader {
     }
 
     /** The actions with which a running product activates its configuration. */
-    PhaseSpec readReload(YamlNode node) {
+    public PhaseSpec readReload(YamlNode node) {
         return phase(Phase.RELOAD, node);
     }
 
     /** The section {@code sql}, as a phase that migrates once. */
-    PhaseSpec readSql(YamlNode node) {
+    public PhaseSpec readSql(YamlNode node) {
         YamlMap map = node.map();
         map.allowOnly("within", "estimate", "do");
         Duration within =
@@ -139,7 +139,7 @@ final class PhaseReader {
     }
 
     /** The section {@code rehearsal}, whose stages are read like phases. */
-    RehearsalSpec readRehearsal(YamlNode node) {
+    public RehearsalSpec readRehearsal(YamlNode node) {
         YamlMap map = node.map();
         map.allowOnly(Stream.concat(
                         Stream.of("left_out", "needs", "mounts", "hosts"),

@@ -5,24 +5,24 @@ import dev.rota.contract.yaml.YamlNode;
 import java.util.List;
 
 /** Reads the queries that extract values from text: the running version, members, replicas and master. */
-final class QueryReader {
+public final class QueryReader {
     private static final List<String> KINDS = List.of("run", "http");
 
     private final TemplateCheck templates;
     private final RequestReader requests;
 
-    QueryReader(TemplateCheck templates) {
+    public QueryReader(TemplateCheck templates) {
         this.templates = templates;
         this.requests = new RequestReader(templates);
     }
 
     /** Reads a query with one result. */
-    Query capture(YamlNode node, String group) {
+    public Query capture(YamlNode node, String group) {
         return read(node, "capture", group);
     }
 
     /** Reads a query with any number of results. */
-    Query each(YamlNode node, String... groups) {
+    public Query each(YamlNode node, String... groups) {
         return read(node, "each", groups);
     }
 

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Reads commands and HTTP requests, which actions, conditions and queries share. */
-final class RequestReader {
+public final class RequestReader {
     /** The keys of a command in addition to {@code run}. */
-    static final List<String> RUN_KEYS = List.of("env", "dir", "stdin", "exit", "expect", "reject", "in", "as");
+    public static final List<String> RUN_KEYS = List.of("env", "dir", "stdin", "exit", "expect", "reject", "in", "as");
 
     /** The keys of a command that is an action. */
     static final List<String> ACTION_KEYS = concat(RUN_KEYS, List.of("log"));
@@ -22,18 +22,18 @@ final class RequestReader {
 
     private final TemplateCheck templates;
 
-    RequestReader(TemplateCheck templates) {
+    public RequestReader(TemplateCheck templates) {
         this.templates = templates;
     }
 
     /** A command whose map has no other keys. */
-    Work.Run command(YamlNode node) {
+    public Work.Run command(YamlNode node) {
         YamlMap map = node.map();
         map.allowOnly(concat(List.of("run"), RUN_KEYS).toArray(String[]::new));
         return run(map);
     }
 
-    Work.Run run(YamlMap map) {
+    public Work.Run run(YamlMap map) {
         Work.Run run = new Work.Run(
                 templates.command(map.require("run")),
                 map.get("env").map(templates::variables).orElse(Map.of()),
@@ -130,7 +130,7 @@ final class RequestReader {
         return Optional.empty();
     }
 
-    static List<String> concat(List<String> one, List<String> other) {
+    public static List<String> concat(List<String> one, List<String> other) {
         List<String> both = new ArrayList<>(one);
         both.addAll(other);
         return both;

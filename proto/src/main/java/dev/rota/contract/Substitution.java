@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Replaces the {@link Template templates} in the fields of a {@link Work}. */
+/** Replaces the {@link Template templates} in the fields of a {@code Work}. */
 public interface Substitution {
     /** Replaces a plain text template. */
     String text(String template);

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reads a recipe's templates and checks that each value they use is in scope. */
-final class TemplateCheck {
+public final class TemplateCheck {
     /** The part of a recipe that contains a template, which determines the available values. */
-    enum Scope {
+    public enum Scope {
         /** Defaults of parameters, and the member name. */
         SETUP,
         /** The user that runs commands. */
@@ -98,18 +98,18 @@ final class TemplateCheck {
     }
 
     /** For a recipe with these parameters and scripts. */
-    static TemplateCheck of(Set<String> parameters, Set<String> scripts) {
+    public static TemplateCheck of(Set<String> parameters, Set<String> scripts) {
         Set<String> files = scripts.stream().map(Values::script).collect(Collectors.toSet());
         return new TemplateCheck(parameters, files, new TreeSet<>(), Scope.NODE);
     }
 
     /** A checker for another scope of the same recipe. */
-    TemplateCheck in(Scope other) {
+    public TemplateCheck in(Scope other) {
         return new TemplateCheck(parameters, scripts, used, other);
     }
 
     /** Names of all values any template of the recipe used so far. */
-    Set<String> used() {
+    public Set<String> used() {
         return used;
     }
 
@@ -123,7 +123,7 @@ final class TemplateCheck {
     }
 
     /** Any text. */
-    String text(YamlNode node) {
+    public String text(YamlNode node) {
         return checked(node, node.string());
     }
 
@@ -137,7 +137,7 @@ final class TemplateCheck {
     }
 
     /** Text that is not blank. */
-    String word(YamlNode node) {
+    public String word(YamlNode node) {
         return checked(node, node.word());
     }
 
@@ -150,7 +150,7 @@ final class TemplateCheck {
     }
 
     /** A program and its arguments, of which any may be empty. */
-    List<String> command(YamlNode node) {
+    public List<String> command(YamlNode node) {
         if (node.isList() && node.list().isEmpty()) {
             node.problem("expected at least one");
         }
@@ -162,7 +162,7 @@ final class TemplateCheck {
     }
 
     /** An absolute path, or one that starts with a value. */
-    String path(YamlNode node) {
+    public String path(YamlNode node) {
         String path = word(node);
         if (!path.isEmpty() && !path.startsWith("/") && !path.startsWith("${")) {
             node.problem("expected an absolute path, or one that starts with a value, found '" + path + "'");
@@ -171,7 +171,7 @@ final class TemplateCheck {
     }
 
     /** At least one {@link #path}. */
-    List<String> paths(YamlNode list) {
+    public List<String> paths(YamlNode list) {
         if (list.isList() && list.list().isEmpty()) {
             list.problem("expected at least one");
         }
@@ -188,7 +188,7 @@ final class TemplateCheck {
     }
 
     /** A {@code host:port} address. One that contains values is not validated. */
-    String address(YamlNode node) {
+    public String address(YamlNode node) {
         String address = word(node);
         if (!address.isEmpty()
                 && !address.contains("${")
@@ -199,7 +199,7 @@ final class TemplateCheck {
     }
 
     /** A regular expression that has the named groups. */
-    String pattern(YamlNode node, String... groups) {
+    public String pattern(YamlNode node, String... groups) {
         String template = word(node);
         if (template.isEmpty()) {
             return template;
@@ -221,7 +221,7 @@ final class TemplateCheck {
     }
 
     /** Regular expressions by the name of the value that each must match. */
-    Map<String, String> matches(YamlNode node) {
+    public Map<String, String> matches(YamlNode node) {
         YamlMap map = node.map();
         Map<String, String> patterns = new LinkedHashMap<>();
         for (String name : map.keys()) {
@@ -237,7 +237,7 @@ final class TemplateCheck {
     }
 
     /** Environment variables; their values may be empty. */
-    Map<String, String> variables(YamlNode node) {
+    public Map<String, String> variables(YamlNode node) {
         YamlMap map = node.map();
         Map<String, String> variables = new LinkedHashMap<>();
         for (String name : map.keys()) {
@@ -251,7 +251,7 @@ final class TemplateCheck {
     }
 
     /** Java 17 cannot list named groups, but a reference to a group that is not there does not compile. */
-    static void checkGroup(YamlNode node, String regex, String group) {
+    public static void checkGroup(YamlNode node, String regex, String group) {
         try {
             Pattern.compile(regex + "\n\\k<" + group + ">", Pattern.MULTILINE);
         } catch (PatternSyntaxException e) {

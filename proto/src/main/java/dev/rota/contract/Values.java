@@ -46,9 +46,9 @@ public final class Values {
     public static final String ARTIFACT_SHA256 = "artifact.sha256";
     /** Names of the modules that a step changes, in order, separated by spaces; only in a recipe's section {@code modules}. */
     public static final String MODULE_NAMES = "module.names";
-    /** The packages to install, each as {@code NAME=VERSION}, separated by spaces; only in the recipe {@link Recipes#SYSTEM}. */
+    /** The packages to install, each as {@code NAME=VERSION}, separated by spaces; only in the recipe {@code system}. */
     public static final String PATCH_PACKAGES = "patch.packages";
-    /** Whether to reboot the host: {@code when-needed}, {@code always} or {@code never}; only in the recipe {@link Recipes#SYSTEM}. */
+    /** Whether to reboot the host: {@code when-needed}, {@code always} or {@code never}; only in the recipe {@code system}. */
     public static final String PATCH_REBOOT = "patch.reboot";
     /** Directory for this hop's backups of this node (set by the agent; made before the step). */
     public static final String BACKUP_DIR = "backup.dir";
@@ -68,7 +68,7 @@ public final class Values {
 
     /** The scratch directory of a rehearsal; only in the section {@code rehearsal}. */
     public static final String REHEARSAL_DIR = "rehearsal.dir";
-    /** The values that only the recipe {@link Recipes#SYSTEM} may use. */
+    /** The values that only the recipe {@code system} may use. */
     static final Set<String> OF_SYSTEM = Set.of(PATCH_PACKAGES, PATCH_REBOOT);
 
     /** The values that a product's recipe may use. */
