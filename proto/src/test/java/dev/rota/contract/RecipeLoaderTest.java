@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rota.contract.yaml.ConfigException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecipeLoaderTest {
     static String shop() throws IOException {
@@ -273,5 +276,18 @@ class RecipeLoaderTest {
 
     private static Work service(String unit, Work.Service.Verb verb, List<String> command, Optional<String> pid) {
         return new Work.Service(unit, verb, command, pid, Optional.empty(), Optional.empty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void aRecipeSavedOnWindowsReadsTheSame(String charset, @TempDir Path temporary) throws IOException {
+        Path clean = Path.of("../deploy/doc/examples/files.yaml");
+        String windows = "\uFEFF" + Files.readString(clean).replace("\n", "\r\n");
+
+        Recipe recipe = RecipeLoader.load(
+                Files.write(temporary.resolve("files.yaml"), windows.getBytes(Charset.forName(charset))));
+
+        assertThat(recipe.name()).isEqualTo("files");
+        assertThat(recipe.phases()).isEqualTo(RecipeLoader.load(clean).phases());
     }
 }

@@ -10,7 +10,7 @@ import dev.rota.coordinator.explain.WaitExplanation.Answer;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.data.DataInventory;
 import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.coordinator.runtime.request.CommandLines;
+import dev.rota.internal.ShellWords;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +61,6 @@ final class DataAcceptance {
 
     static String command(String cluster, List<DataPlace> places) {
         return "rota data accept " + cluster + " "
-                + places.stream().map(place -> CommandLines.word(place.name())).collect(joining(" "));
+                + places.stream().map(place -> ShellWords.quote(place.name())).collect(joining(" "));
     }
 }

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.request;
 
+import dev.rota.internal.ShellWords;
 import dev.rota.option.PlanKind;
 import dev.rota.option.PlanOption;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
@@ -29,7 +30,7 @@ public final class CommandLines {
             typed.getReloadBuilder().setRelease(c.getArtifact().isEmpty() ? c.getRelease() + c.getRollout() : "SOURCE");
         }
         for (PlanOption option : kind.options()) {
-            option.arguments(typed).forEach(argument -> line.words.add(word(argument)));
+            option.arguments(typed).forEach(argument -> line.words.add(ShellWords.quote(argument)));
         }
         return line.toString();
     }
@@ -75,11 +76,6 @@ public final class CommandLines {
             words.add(name);
         }
         return this;
-    }
-
-    /** The value as one word for a shell. */
-    public static String word(String value) {
-        return value.matches("[\\w.,:=/%+@-]*") ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 
     @Override
