@@ -116,10 +116,13 @@ public final class HttpCall {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         byte[] buffer = new byte[8192];
         try (in) {
-            for (int n; body.size() <= maxBytes && (n = in.read(buffer)) >= 0; ) {
+            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
                 body.write(buffer, 0, n);
                 if (System.nanoTime() - end > 0) {
                     throw new SocketTimeoutException("timed out reading the response");
+                }
+                if (body.size() > maxBytes) {
+                    break;
                 }
             }
         }
