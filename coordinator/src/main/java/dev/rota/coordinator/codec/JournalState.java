@@ -62,7 +62,11 @@ public final class JournalState {
         SnapshotRecord header = SnapshotCodec.parse(snapshot);
         CoordinatorState state = SnapshotCodec.decode(snapshot);
         return header.getFormat() <= FeatureLevel.INITIAL
-                ? new JournalState(state, FeatureLevel.INITIAL, 0, Optional.of(LegacyState.restore(snapshot)))
+                ? new JournalState(
+                        state,
+                        FeatureLevel.INITIAL,
+                        0,
+                        Optional.of(SnapshotCodec.decode(snapshot, LegacyState::restore)))
                 : new JournalState(state, header.getFormat(), header.getHead(), Optional.empty());
     }
 

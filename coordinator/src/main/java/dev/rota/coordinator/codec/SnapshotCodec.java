@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.DateTimeException;
+import java.util.function.Function;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
@@ -53,13 +54,17 @@ public final class SnapshotCodec {
      * @throws IllegalArgumentException if this version cannot read it
      */
     public static CoordinatorState decode(byte[] bytes) {
+        return decode(bytes, StateCodec::decode);
+    }
+
+    static <T> T decode(byte[] bytes, Function<StateRecord, T> reader) {
         SnapshotRecord r = parse(bytes);
         if (Long.compareUnsigned(r.getContentBytes(), MAX_CONTENT_BYTES) > 0) {
             throw new IllegalArgumentException("the snapshot contains " + Long.toUnsignedString(r.getContentBytes())
                     + " bytes, more than the limit of " + MAX_CONTENT_BYTES);
         }
         try {
-            return StateCodec.decode(content(r));
+            return reader.apply(content(r));
         } catch (IOException | ArithmeticException | DateTimeException e) {
             throw new IllegalArgumentException("the snapshot is damaged: " + e.getMessage(), e);
         }

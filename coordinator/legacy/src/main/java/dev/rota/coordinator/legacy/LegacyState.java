@@ -1,11 +1,12 @@
 package dev.rota.coordinator.legacy;
 
 import dev.rota.coordinator.legacy.format.EntryCodec;
-import dev.rota.coordinator.legacy.format.SnapshotCodec;
 import dev.rota.coordinator.legacy.format.StateChangeCodec;
+import dev.rota.coordinator.legacy.format.StateCodec;
 import dev.rota.coordinator.legacy.ledger.CoordinatorState;
 import dev.rota.coordinator.legacy.ledger.Ledger;
 import dev.rota.wire.journal.v1.StateChangeRecord;
+import dev.rota.wire.journal.v1.StateRecord;
 
 /** Imports formats 1 to 6: the frozen engine's immutable state, which translates their entries into state changes. */
 public final class LegacyState {
@@ -30,8 +31,8 @@ public final class LegacyState {
     }
 
     /** The state in a snapshot of formats 1 to 6. */
-    public static LegacyState restore(byte[] snapshot) {
-        return new LegacyState(SnapshotCodec.decode(snapshot));
+    public static LegacyState restore(StateRecord snapshot) {
+        return new LegacyState(StateCodec.decode(snapshot));
     }
 
     /** Decides an entry exactly as the releases that wrote these formats do. */

@@ -22,7 +22,7 @@ class FrozenSourceTest {
         String code = source(SOURCES, FrozenSourceTest::frozen).replaceAll("\\s", "");
 
         assertThat(Digest.sha256(code.getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo("0be86b2e0e94227b4ed47be395630480455d576bdda492871f9e23958b26a304");
+                .isEqualTo("cae51953e6dd3ebb7495f7e2ab92c56af4b7821e486a9ef92476bd32d137cab4");
     }
 
     @Test

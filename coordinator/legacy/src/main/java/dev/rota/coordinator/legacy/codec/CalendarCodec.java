@@ -12,15 +12,11 @@ import dev.rota.coordinator.legacy.ledger.Entry;
 import dev.rota.coordinator.legacy.plan.Binding;
 import dev.rota.coordinator.legacy.plan.Mode;
 import dev.rota.wire.journal.v1.AdmissionRecord;
-import dev.rota.wire.journal.v1.AllReleasedRecord;
 import dev.rota.wire.journal.v1.BindingRecord;
-import dev.rota.wire.journal.v1.CalendarChangedRecord;
 import dev.rota.wire.journal.v1.CalendarRecord;
 import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.FreezeRecord;
 import dev.rota.wire.journal.v1.OriginRecord;
-import dev.rota.wire.journal.v1.RemovedRecord;
-import dev.rota.wire.journal.v1.RolloutStartedRecord;
 import dev.rota.wire.journal.v1.ScopeRecord;
 import dev.rota.wire.journal.v1.StandstillRecord;
 import dev.rota.wire.journal.v1.WindowRecord;
@@ -39,34 +35,6 @@ import java.util.stream.Collectors;
 /** Frozen copy of {@code codec.CalendarCodec} as of journal format 6. */
 public final class CalendarCodec {
     private CalendarCodec() {}
-
-    public static boolean encode(Entry entry, EntryRecord.Builder b) {
-        if (entry instanceof Entry.WindowAdded e) {
-            b.setWindowAdded(encode(e.window()));
-        } else if (entry instanceof Entry.WindowRemoved e) {
-            b.setWindowRemoved(
-                    RemovedRecord.newBuilder().setName(e.name()).setBy(e.by()).setAtUs(Times.micros(e.at())));
-        } else if (entry instanceof Entry.FreezeAdded e) {
-            b.setFreezeAdded(encode(e.freeze()));
-        } else if (entry instanceof Entry.FreezeRemoved e) {
-            b.setFreezeRemoved(
-                    RemovedRecord.newBuilder().setName(e.name()).setBy(e.by()).setAtUs(Times.micros(e.at())));
-        } else if (entry instanceof Entry.CalendarChanged e) {
-            CalendarChangedRecord.Builder changes = CalendarChangedRecord.newBuilder();
-            for (Entry change : e.changes()) {
-                encode(change, changes.addChangesBuilder());
-            }
-            b.setCalendarChanged(changes);
-        } else if (entry instanceof Entry.AllHeld e) {
-            b.setAllHeld(encode(e.standstill()));
-        } else if (entry instanceof Entry.AllReleased e) {
-            b.setAllReleased(AllReleasedRecord.newBuilder().setBy(e.by()).setAtUs(Times.micros(e.at())));
-        } else {
-            return false;
-        }
-        b.setRequestId(entry.requestId());
-        return true;
-    }
 
     public static Entry decode(String request, EntryRecord r) {
         return switch (r.getBodyCase()) {
@@ -117,12 +85,6 @@ public final class CalendarCodec {
                 windows, freezes, r.hasStandstill() ? Optional.of(decode(r.getStandstill())) : Optional.empty());
     }
 
-    public static RolloutStartedRecord started(Admission a) {
-        return a.equals(Admission.FREE)
-                ? RolloutStartedRecord.getDefaultInstance()
-                : RolloutStartedRecord.newBuilder().setAdmission(encode(a)).build();
-    }
-
     public static AdmissionRecord encode(Admission a) {
         AdmissionRecord.Builder b =
                 AdmissionRecord.newBuilder().setCode(a.code()).setSentence(a.sentence());
@@ -137,14 +99,6 @@ public final class CalendarCodec {
                 r.getCode(),
                 r.getSentence(),
                 r.hasNextUs() ? Optional.of(Times.instant(r.getNextUs())) : Optional.empty());
-    }
-
-    static BindingRecord encode(Binding w) {
-        BindingRecord.Builder b = BindingRecord.newBuilder()
-                .setWindow(w.window())
-                .setAtClose(w.atClose().label());
-        w.atMost().forEach((phase, most) -> b.putAtMostMs(phase.label(), most.toMillis()));
-        return b.build();
     }
 
     static Binding decode(BindingRecord r) {

@@ -1,42 +1,19 @@
 package dev.rota.coordinator.legacy.codec;
 
-import dev.rota.coordinator.legacy.contract.Recipe.FullStop;
 import dev.rota.coordinator.legacy.contract.Version;
 import dev.rota.coordinator.legacy.plan.Mode;
 import dev.rota.coordinator.legacy.plan.PlannedHop;
 import dev.rota.coordinator.legacy.plan.TakenBack;
 import dev.rota.coordinator.legacy.plan.WayBack;
-import dev.rota.wire.journal.v1.BackupRecord;
 import dev.rota.wire.journal.v1.HopRecord;
+import dev.rota.wire.journal.v1.ReasonRecord;
 import dev.rota.wire.journal.v1.TakenBackRecord;
 import dev.rota.wire.journal.v1.WayBackRecord;
-import java.util.Arrays;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Frozen copy of {@code codec.HopCodec} as of journal format 6. */
 public final class HopCodec {
     private HopCodec() {}
-
-    static HopRecord encode(PlannedHop hop) {
-        HopRecord.Builder b = HopRecord.newBuilder()
-                .setFrom(hop.from().text())
-                .setTo(hop.to().text())
-                .setFirstBatch(hop.firstBatch())
-                .setMode(hop.mode().label())
-                .setStrategy(hop.strategy().label())
-                .addAllMigrations(hop.migrations())
-                .setDowngrade(hop.downgrade())
-                .setArtifact(PlanCodec.encode(hop.artifact()));
-        hop.reasons().forEach(r -> b.addReasons(EvidenceCodec.encode(r)));
-        hop.undo().forEach(u -> b.addUndo(EvidenceCodec.encode(u)));
-        if (!hop.wayBack().equals(WayBack.NONE)) {
-            b.setWayBack(encode(hop.wayBack()));
-        }
-        hop.takesBack().ifPresent(t -> b.setTakesBack(encode(t)));
-        return b.build();
-    }
 
     static PlannedHop decode(HopRecord r) {
         return new PlannedHop(
@@ -44,64 +21,25 @@ public final class HopCodec {
                 Version.parse(r.getTo()),
                 r.getFirstBatch(),
                 mode(r.getMode()),
-                strategy(r.getStrategy()),
-                r.getReasonsList().stream().map(EvidenceCodec::decode).toList(),
-                r.getMigrationsList(),
+                r.getReasonsList().stream().map(ReasonRecord::getCode).toList(),
                 r.getDowngrade(),
                 PlanCodec.decode(r.getArtifact()),
-                r.getUndoList().stream().map(EvidenceCodec::decode).toList(),
                 decode(r.getWayBack()),
-                r.hasTakesBack() ? Optional.of(decode(r.getTakesBack())) : Optional.empty());
-    }
-
-    static TakenBackRecord encode(TakenBack t) {
-        TakenBackRecord.Builder b = TakenBackRecord.newBuilder()
-                .setRollout(t.rollout())
-                .setHop(t.hopId())
-                .addAllDetached(t.detached());
-        t.restored()
-                .forEach((node, backup) -> b.putRestored(
-                        node,
-                        BackupRecord.newBuilder()
-                                .setSha256(backup.sha256())
-                                .setAtUs(Times.micros(backup.at()))
-                                .setSizeBytes(backup.sizeBytes())
-                                .build()));
-        return b.build();
+                r.hasTakesBack() ? Optional.of(decode(r.getTakesBack())) : Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     static TakenBack decode(TakenBackRecord r) {
-        SortedMap<String, TakenBack.Backup> restored = new TreeMap<>();
-        r.getRestoredMap()
-                .forEach((node, b) -> restored.put(
-                        node, new TakenBack.Backup(b.getSha256(), Times.instant(b.getAtUs()), b.getSizeBytes())));
-        return new TakenBack(r.getRollout(), r.getHop(), restored, r.getDetachedList());
-    }
-
-    static WayBackRecord encode(WayBack w) {
-        WayBackRecord.Builder b =
-                WayBackRecord.newBuilder().setReadsNewerData(w.readsNewerData()).setObstacle(w.obstacle());
-        w.steps().forEach(step -> b.addSteps(PlanCodec.encode(step)));
-        w.artifact().ifPresent(a -> b.setArtifact(PlanCodec.encode(a)));
-        return b.build();
+        return new TakenBack(r.getRollout(), r.getDetachedList());
     }
 
     static WayBack decode(WayBackRecord r) {
         return new WayBack(
-                r.getStepsList().stream().map(PlanCodec::decode).toList(),
-                r.hasArtifact() ? Optional.of(PlanCodec.decode(r.getArtifact())) : Optional.empty(),
-                r.getReadsNewerData(),
-                r.getObstacle());
+                r.getStepsList().stream().map(PlanCodec::decode).toList(), r.getReadsNewerData(), r.getObstacle());
     }
 
     public static Mode mode(String label) {
         return Mode.of(label).orElseThrow(() -> PlanCodec.unknown("mode", label));
-    }
-
-    static FullStop strategy(String label) {
-        return Arrays.stream(FullStop.values())
-                .filter(f -> f.label().equals(label))
-                .findFirst()
-                .orElseThrow(() -> PlanCodec.unknown("strategy", label));
     }
 }

@@ -1,6 +1,5 @@
 package dev.rota.coordinator.legacy.codec;
 
-import com.google.protobuf.UnknownFieldSet;
 import dev.rota.coordinator.legacy.domain.BlockerAnswer;
 import dev.rota.coordinator.legacy.domain.ProbeSight;
 import dev.rota.coordinator.legacy.domain.ProbeSpan;
@@ -10,14 +9,12 @@ import dev.rota.coordinator.legacy.state.GateTrace;
 import dev.rota.coordinator.legacy.state.Overseen;
 import dev.rota.coordinator.legacy.state.ProbeLog;
 import dev.rota.wire.journal.v1.AvailabilityRecord;
-import dev.rota.wire.journal.v1.BlockerAnswerRecord;
 import dev.rota.wire.journal.v1.GateChangeRecord;
 import dev.rota.wire.journal.v1.GateTraceRecord;
 import dev.rota.wire.journal.v1.LookedRecord;
 import dev.rota.wire.journal.v1.OverseenRecord;
 import dev.rota.wire.journal.v1.ProbeLogRecord;
 import dev.rota.wire.journal.v1.ProbeSightRecord;
-import dev.rota.wire.journal.v1.ProbeSpanRecord;
 import dev.rota.wire.journal.v1.ProbedRecord;
 import dev.rota.wire.journal.v1.RolloutRecord;
 import java.time.Duration;
@@ -30,32 +27,6 @@ import java.util.TreeMap;
 /** Frozen copy of {@code codec.OverseenCodec} as of journal format 6. */
 public final class OverseenCodec {
     private OverseenCodec() {}
-
-    public static void encode(Sight s, UnknownFieldSet.Builder b) {
-        s.probe().ifPresent(p -> {
-            ProbeSightRecord.Builder probe = ProbeSightRecord.newBuilder()
-                    .setAtUs(Times.micros(p.at()))
-                    .setOk(p.ok())
-                    .setSaid(p.said());
-            p.failedAt().ifPresent(t -> probe.setFailedAtUs(Times.micros(t)));
-            b.addField(
-                    LookedRecord.PROBE_FIELD_NUMBER,
-                    UnknownFieldSet.Field.newBuilder()
-                            .addLengthDelimited(probe.build().toByteString())
-                            .build());
-        });
-        if (!s.blockers().isEmpty()) {
-            UnknownFieldSet.Field.Builder answers = UnknownFieldSet.Field.newBuilder();
-            s.blockers()
-                    .forEach(a -> answers.addLengthDelimited(BlockerAnswerRecord.newBuilder()
-                            .setName(a.name())
-                            .setBlocks(a.blocks())
-                            .setSaid(a.said())
-                            .build()
-                            .toByteString()));
-            b.addField(LookedRecord.BLOCKERS_FIELD_NUMBER, answers.build());
-        }
-    }
 
     public static Sight sight(LookedRecord r) {
         ProbeSightRecord p = r.getProbe();
@@ -70,17 +41,6 @@ public final class OverseenCodec {
                 r.getBlockersList().stream()
                         .map(a -> new BlockerAnswer(a.getName(), a.getBlocks(), a.getSaid()))
                         .toList());
-    }
-
-    public static ProbedRecord encode(List<ProbeSpan> spans) {
-        ProbedRecord.Builder b = ProbedRecord.newBuilder();
-        spans.forEach(s -> b.addSpans(ProbeSpanRecord.newBuilder()
-                .setOk(s.ok())
-                .setFirstUs(Times.micros(s.first()))
-                .setLastUs(Times.micros(s.last()))
-                .setCount(s.count())
-                .setSaid(s.said())));
-        return b.build();
     }
 
     public static List<ProbeSpan> decode(ProbedRecord r) {

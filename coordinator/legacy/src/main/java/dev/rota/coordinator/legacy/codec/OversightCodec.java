@@ -5,7 +5,6 @@ import dev.rota.coordinator.legacy.plan.Budget;
 import dev.rota.coordinator.legacy.plan.Known;
 import dev.rota.coordinator.legacy.plan.Oversight;
 import dev.rota.coordinator.legacy.plan.ProbePlan;
-import dev.rota.wire.journal.v1.BlockerPlanRecord;
 import dev.rota.wire.journal.v1.KnownRecord;
 import dev.rota.wire.journal.v1.OversightRecord;
 import dev.rota.wire.journal.v1.ProbePlanRecord;
@@ -16,23 +15,6 @@ import java.util.Optional;
 /** Frozen copy of {@code codec.OversightCodec} as of journal format 6. */
 public final class OversightCodec {
     private OversightCodec() {}
-
-    static OversightRecord encode(Oversight o) {
-        OversightRecord.Builder b =
-                OversightRecord.newBuilder().setBlockedLimitMs(o.blockedLimit().toMillis());
-        o.probe()
-                .ifPresent(p -> b.setProbe(ProbePlanRecord.newBuilder()
-                        .setWhat(p.what())
-                        .setEveryMs(p.every().toMillis())
-                        .setTimeoutMs(p.timeout().toMillis())));
-        o.budget().downtime().ifPresent(d -> b.setDowntimeBudgetMs(d.toMillis()));
-        o.budget().failedProbes().ifPresent(b::setFailedProbesBudget);
-        o.blockers()
-                .forEach(x -> b.addBlockers(
-                        BlockerPlanRecord.newBuilder().setName(x.name()).setWhat(x.what())));
-        o.between().ifPresent(d -> b.setBetweenMs(d.toMillis()));
-        return b.addAllKnown(encodeKnown(o.known())).build();
-    }
 
     static Oversight decode(OversightRecord r) {
         return new Oversight(

@@ -3,7 +3,6 @@ package dev.rota.coordinator.legacy.codec;
 import dev.rota.coordinator.legacy.plan.FailurePolicy;
 import dev.rota.coordinator.legacy.plan.Oversight;
 import dev.rota.coordinator.legacy.plan.Policy;
-import dev.rota.coordinator.legacy.plan.Turns;
 import dev.rota.wire.journal.v1.FailurePolicyRecord;
 import dev.rota.wire.journal.v1.PolicyRecord;
 import java.time.Duration;
@@ -13,33 +12,12 @@ import java.util.Optional;
 public final class PolicyCodec {
     private PolicyCodec() {}
 
-    public static PolicyRecord encode(Policy p) {
-        PolicyRecord.Builder b = PolicyRecord.newBuilder();
-        if (!p.failure().equals(FailurePolicy.DEFAULT)) {
-            b.setFailure(FailurePolicyRecord.newBuilder()
-                    .setRetries(p.failure().retries())
-                    .setBackoffMs(p.failure().backoff().toMillis())
-                    .setThen(p.failure().then().label()));
-        }
-        if (!p.mixedLimit().equals(Policy.DEFAULT_MIXED_LIMIT)) {
-            b.setMixedLimitMs(p.mixedLimit().toMillis());
-        }
-        if (!p.oversight().equals(Oversight.none())) {
-            b.setOversight(OversightCodec.encode(p.oversight()));
-        }
-        if (!p.turns().equals(Turns.PLAIN)) {
-            b.setTurns(TurnsCodec.encode(p.turns()));
-        }
-        p.binding().ifPresent(w -> b.setBinding(CalendarCodec.encode(w)));
-        return b.build();
-    }
-
     public static Policy decode(PolicyRecord r) {
         return new Policy(
                 r.hasFailure() ? decode(r.getFailure()) : FailurePolicy.DEFAULT,
                 r.getMixedLimitMs() == 0 ? Policy.DEFAULT_MIXED_LIMIT : Duration.ofMillis(r.getMixedLimitMs()),
                 r.hasOversight() ? OversightCodec.decode(r.getOversight()) : Oversight.none(),
-                r.hasTurns() ? TurnsCodec.decode(r.getTurns()) : Turns.PLAIN,
+                r.getTurns().getPausesBeforeList(),
                 r.hasBinding() ? Optional.of(CalendarCodec.decode(r.getBinding())) : Optional.empty());
     }
 

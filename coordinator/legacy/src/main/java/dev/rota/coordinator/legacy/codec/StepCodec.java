@@ -1,6 +1,5 @@
 package dev.rota.coordinator.legacy.codec;
 
-import dev.rota.coordinator.legacy.domain.StepKey;
 import dev.rota.coordinator.legacy.domain.StepReport;
 import dev.rota.coordinator.legacy.domain.StepReport.Outcome;
 import dev.rota.wire.journal.v1.StepReportedRecord;
@@ -9,23 +8,6 @@ import java.util.Arrays;
 /** Frozen copy of {@code codec.StepCodec} as of journal format 6. */
 public final class StepCodec {
     private StepCodec() {}
-
-    public static StepReportedRecord encode(StepKey key, StepReport r) {
-        return StepReportedRecord.newBuilder()
-                .setNode(key.node())
-                .setPhase(key.phase().label())
-                .setAttempt(key.attempt())
-                .setOutcome(r.outcome().label())
-                .setCode(r.code())
-                .setMessage(r.message())
-                .setFailedAction(r.failedAction())
-                .setOutputTail(r.outputTail())
-                .setTookMs(r.tookMs())
-                .setCommandMs(r.commandMs())
-                .setWaitMs(r.waitMs())
-                .putAllFacts(r.facts())
-                .build();
-    }
 
     public static StepReport decode(StepReportedRecord r) {
         return new StepReport(

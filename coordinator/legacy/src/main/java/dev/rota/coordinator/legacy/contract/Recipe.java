@@ -6,21 +6,6 @@ import java.time.Duration;
 public final class Recipe {
     private Recipe() {}
 
-    public enum FullStop {
-        STOP_ALL("stop-all"),
-        SHRINK("shrink");
-
-        private final String label;
-
-        FullStop(String label) {
-            this.label = label;
-        }
-
-        public String label() {
-            return label;
-        }
-    }
-
     public record GateSettings(Duration initial, Duration stable, Duration retry, Duration every) {}
 
     public enum On {

@@ -8,8 +8,4 @@ public record Sight(Optional<ProbeSight> probe, List<BlockerAnswer> blockers) {
     public Sight {
         blockers = List.copyOf(blockers);
     }
-
-    public static Sight none() {
-        return new Sight(Optional.empty(), List.of());
-    }
 }

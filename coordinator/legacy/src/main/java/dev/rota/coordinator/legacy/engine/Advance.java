@@ -138,7 +138,7 @@ final class Advance {
                     : s.with(new RolloutStatus.Paused(stopping.by(), now));
         }
         if (s.status() instanceof RolloutStatus.Running
-                && s.plan().policy().turns().pausesBefore().contains(s.batch())) {
+                && s.plan().policy().pausesBefore().contains(s.batch())) {
             return s.with(new RolloutStatus.Paused(RolloutStatus.Paused.BY_PLAN, now));
         }
         return open(s);

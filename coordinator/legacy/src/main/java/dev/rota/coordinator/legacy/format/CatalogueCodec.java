@@ -6,10 +6,8 @@ import dev.rota.coordinator.legacy.contract.Version;
 import dev.rota.coordinator.legacy.domain.NoteRef;
 import dev.rota.coordinator.legacy.ledger.Entry;
 import dev.rota.coordinator.legacy.plan.Release;
-import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.NoteRecord;
 import dev.rota.wire.journal.v1.NotesImportedRecord;
-import dev.rota.wire.journal.v1.NotesRemovedRecord;
 import dev.rota.wire.journal.v1.ReleaseRecord;
 import dev.rota.wire.journal.v1.ReleaseRemovedRecord;
 import dev.rota.wire.journal.v1.ReleaseWithdrawnRecord;
@@ -20,33 +18,6 @@ import java.util.Optional;
 /** Frozen copy of {@code codec.CatalogueCodec} as of journal format 6. */
 final class CatalogueCodec {
     private CatalogueCodec() {}
-
-    static void encode(Entry entry, EntryRecord.Builder b) {
-        b.setRequestId(entry.requestId());
-        if (entry instanceof Entry.ReleaseWithdrawn e) {
-            b.setReleaseWithdrawn(ReleaseWithdrawnRecord.newBuilder()
-                    .setProduct(e.product())
-                    .setVersion(e.version().text())
-                    .setReason(e.reason())
-                    .setBy(e.by())
-                    .setAtUs(Times.micros(e.at())));
-        } else if (entry instanceof Entry.ReleaseRemoved e) {
-            b.setReleaseRemoved(ReleaseRemovedRecord.newBuilder()
-                    .setProduct(e.product())
-                    .setVersion(e.version().text())
-                    .setBy(e.by())
-                    .setAtUs(Times.micros(e.at())));
-        } else if (entry instanceof Entry.NotesImported e) {
-            NotesImportedRecord.Builder notes = NotesImportedRecord.newBuilder().setProduct(e.product());
-            e.notes().forEach(n -> notes.addNotes(encode(n)));
-            b.setNotesImported(notes);
-        } else if (entry instanceof Entry.NotesRemoved e) {
-            b.setNotesRemoved(
-                    NotesRemovedRecord.newBuilder().setProduct(e.product()).addAllPaths(e.paths()));
-        } else {
-            throw new IllegalArgumentException("no entry about releases or notes: " + entry.getClass());
-        }
-    }
 
     static Entry decode(String request, ReleaseWithdrawnRecord r) {
         return new Entry.ReleaseWithdrawn(

@@ -15,10 +15,6 @@ import java.util.TreeMap;
 final class RecordedCodec {
     private RecordedCodec() {}
 
-    static NodesRecordedRecord encode(Map<String, RecordedNode> nodes) {
-        return NodesRecordedRecord.newBuilder().addAllNodes(records(nodes)).build();
-    }
-
     static List<RecordedNodeRecord> records(Map<String, RecordedNode> nodes) {
         return nodes.entrySet().stream()
                 .map(e -> encode(e.getKey(), e.getValue()))

@@ -6,15 +6,13 @@ import dev.rota.coordinator.legacy.ledger.Entry;
 import dev.rota.coordinator.legacy.script.Run;
 import dev.rota.coordinator.legacy.script.RunEvent;
 import dev.rota.coordinator.legacy.script.RunStatus;
+import dev.rota.coordinator.legacy.script.Script;
 import dev.rota.coordinator.legacy.script.StepEnd;
 import dev.rota.wire.journal.v1.AbortedRecord;
-import dev.rota.wire.journal.v1.ConditionHeldRecord;
 import dev.rota.wire.journal.v1.EntryRecord;
 import dev.rota.wire.journal.v1.RunAbortingRecord;
 import dev.rota.wire.journal.v1.RunChangedRecord;
-import dev.rota.wire.journal.v1.RunOpenedRecord;
 import dev.rota.wire.journal.v1.RunRecord;
-import dev.rota.wire.journal.v1.RunResumedRecord;
 import dev.rota.wire.journal.v1.RunStartedRecord;
 import dev.rota.wire.journal.v1.RunWaitingRecord;
 import dev.rota.wire.journal.v1.RunWorkingRecord;
@@ -27,57 +25,13 @@ import java.time.Instant;
 final class RunCodec {
     private RunCodec() {}
 
-    static boolean encode(Entry entry, EntryRecord.Builder b) {
-        if (entry instanceof Entry.RunStarted e) {
-            b.setRequestId(e.requestId())
-                    .setRunStarted(RunStartedRecord.newBuilder()
-                            .setScript(ScriptCodec.encode(e.script()))
-                            .setBy(e.by())
-                            .setAtUs(Times.micros(e.at())));
-            return true;
-        } else if (entry instanceof Entry.RunChanged e) {
-            b.setRequestId(e.requestId()).setRunChanged(encode(e));
-            return true;
-        }
-        return false;
-    }
-
     static Entry decode(String request, EntryRecord r) {
         if (r.hasRunStarted()) {
             RunStartedRecord s = r.getRunStarted();
-            return new Entry.RunStarted(
-                    request, ScriptCodec.decode(s.getScript()), s.getBy(), Times.instant(s.getAtUs()));
+            return new Entry.RunStarted(request, new Script(s.getScript()), s.getBy(), Times.instant(s.getAtUs()));
         }
         RunChangedRecord c = r.getRunChanged();
         return new Entry.RunChanged(request, c.getRun(), c.getExpectedRevision(), decode(c));
-    }
-
-    private static RunChangedRecord encode(Entry.RunChanged e) {
-        RunChangedRecord.Builder b = RunChangedRecord.newBuilder()
-                .setRun(e.runId())
-                .setExpectedRevision(e.expectedRevision())
-                .setAtUs(Times.micros(e.event().at()));
-        if (e.event() instanceof RunEvent.ConditionHeld) {
-            b.setConditionHeld(ConditionHeldRecord.getDefaultInstance());
-        } else if (e.event() instanceof RunEvent.RolloutBegun x) {
-            b.setRolloutBegun(x.rollout());
-        } else if (e.event() instanceof RunEvent.TaskEnded x) {
-            b.setTaskEnded(TaskEndedRecord.newBuilder()
-                    .setOutcome(x.outcome().label())
-                    .setCode(x.code())
-                    .setSaid(x.said()));
-        } else if (e.event() instanceof RunEvent.Opened) {
-            b.setOpened(RunOpenedRecord.getDefaultInstance());
-        } else if (e.event() instanceof RunEvent.Resumed x) {
-            b.setResumed(RunResumedRecord.newBuilder()
-                    .setScript(ScriptCodec.encode(x.script()))
-                    .setBy(x.by()));
-        } else if (e.event() instanceof RunEvent.Confirmed x) {
-            b.setConfirmed(x.by());
-        } else {
-            b.setAborted(((RunEvent.Aborted) e.event()).by());
-        }
-        return b.build();
     }
 
     private static RunEvent decode(RunChangedRecord r) {
@@ -92,9 +46,7 @@ final class RunCodec {
             case OPENED -> new RunEvent.Opened(at);
             case RESUMED ->
                 new RunEvent.Resumed(
-                        ScriptCodec.decode(r.getResumed().getScript()),
-                        r.getResumed().getBy(),
-                        at);
+                        new Script(r.getResumed().getScript()), r.getResumed().getBy(), at);
             case CONFIRMED -> new RunEvent.Confirmed(r.getConfirmed(), at);
             case ABORTED -> new RunEvent.Aborted(r.getAborted(), at);
             default -> throw new IllegalArgumentException("event of a run of an unknown kind");
@@ -104,7 +56,7 @@ final class RunCodec {
     static RunRecord encode(Run r) {
         RunRecord.Builder b = RunRecord.newBuilder()
                 .setId(r.id())
-                .setScript(ScriptCodec.encode(r.script()))
+                .setScript(r.script().stored())
                 .setBy(r.by())
                 .setStartedAtUs(Times.micros(r.startedAt()))
                 .setRevision(r.revision());
@@ -151,7 +103,7 @@ final class RunCodec {
         };
         return new Run(
                 r.getId(),
-                ScriptCodec.decode(r.getScript()),
+                new Script(r.getScript()),
                 r.getBy(),
                 Times.instant(r.getStartedAtUs()),
                 r.getRevision(),

@@ -2,7 +2,6 @@ package dev.rota.coordinator.legacy.format;
 
 import dev.rota.coordinator.legacy.codec.CalendarCodec;
 import dev.rota.coordinator.legacy.codec.CompensationCodec;
-import dev.rota.coordinator.legacy.codec.PlanCodec;
 import dev.rota.coordinator.legacy.domain.RecordedNode;
 import dev.rota.coordinator.legacy.engine.RolloutState;
 import dev.rota.coordinator.legacy.ledger.ClusterFacts;
@@ -48,7 +47,7 @@ public final class StateChangeCodec {
                         .addAllNotes(notes.stream().map(CatalogueCodec::encode).toList()));
         for (String id :
                 Deltas.ordered(after.planOrder(), Deltas.diff(before.plans(), after.plans(), b::addRemovedPlans))) {
-            put.addPlans(PlanCodec.encode(Objects.requireNonNull(after.plans().get(id))));
+            put.addPlans(Objects.requireNonNull(after.plans().get(id)).stored());
         }
         put.setKeptPlans(put.getPlansCount());
         for (String id : Deltas.ordered(

@@ -21,10 +21,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Frozen copy of {@code codec.StateCodec} as of journal format 6. */
-final class StateCodec {
+public final class StateCodec {
     private StateCodec() {}
 
-    static CoordinatorState decode(StateRecord r) {
+    public static CoordinatorState decode(StateRecord r) {
         SortedMap<String, Release> releases = new TreeMap<>();
         r.getReleasesList().stream().map(StateCodec::decode).forEach(x -> releases.put(x.key(), x));
         SortedMap<String, List<NoteRef>> notes = new TreeMap<>();

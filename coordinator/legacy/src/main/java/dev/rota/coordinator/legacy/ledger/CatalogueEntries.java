@@ -82,8 +82,7 @@ final class CatalogueEntries {
                 hop.firstBatch(),
                 "release " + hop.to() + " was withdrawn by " + e.by() + ": " + e.reason()
                         + "; confirm to install it all the same, or abort",
-                List.of(),
-                Optional.empty());
+                List.of());
     }
 
     static Outcome removed(CoordinatorState s, Entry.ReleaseRemoved e) {

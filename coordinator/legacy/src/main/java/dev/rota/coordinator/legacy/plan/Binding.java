@@ -24,10 +24,6 @@ public record Binding(String window, AtClose atClose, SortedMap<Phase, Duration>
             this.label = label;
         }
 
-        public String label() {
-            return label;
-        }
-
         public static Optional<AtClose> of(String label) {
             for (AtClose a : values()) {
                 if (a.label.equals(label)) {

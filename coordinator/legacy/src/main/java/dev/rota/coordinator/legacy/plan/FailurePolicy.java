@@ -32,10 +32,6 @@ public record FailurePolicy(int retries, Duration backoff, Then then) {
             this.label = label;
         }
 
-        public String label() {
-            return label;
-        }
-
         public static Optional<Then> of(String label) {
             return Arrays.stream(values()).filter(t -> t.label.equals(label)).findFirst();
         }

@@ -4,14 +4,13 @@ import dev.rota.coordinator.legacy.contract.Phase;
 import dev.rota.coordinator.legacy.contract.Recipe.GateSettings;
 import dev.rota.coordinator.legacy.contract.Recipe.On;
 import dev.rota.coordinator.legacy.contract.Version;
+import dev.rota.wire.journal.v1.PatchRecord;
+import dev.rota.wire.journal.v1.PlanRecord;
+import dev.rota.wire.journal.v1.ReloadRecord;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Frozen copy of {@code domain.Plan} as of journal format 6. */
 public record Plan(
@@ -29,9 +28,7 @@ public record Plan(
         boolean replicasCompared,
         Evidence evidence,
         Policy policy,
-        SortedMap<String, String> basis,
-        Instant createdAt,
-        String createdBy) {
+        PlanRecord stored) {
     public Plan {
         if (hops.isEmpty() || hops.get(0).firstBatch() != 0) {
             throw new IllegalArgumentException("a plan begins with a hop, and the hop with the first batch");
@@ -45,7 +42,6 @@ public record Plan(
         hops = List.copyOf(hops);
         members = List.copyOf(members);
         batches = List.copyOf(batches);
-        basis = Collections.unmodifiableSortedMap(new TreeMap<>(basis));
     }
 
     public String operation() {
@@ -60,24 +56,24 @@ public record Plan(
                 : restores().isPresent() ? "restore" : takesBack().isPresent() ? "rollback" : "upgrade";
     }
 
-    public Optional<Reload> reload() {
+    public Optional<ReloadRecord> reload() {
         return hops.get(0).reload();
     }
 
-    public Optional<Patch> patch() {
+    public Optional<PatchRecord> patch() {
         return hops.get(0).patch();
     }
 
     public boolean restarts() {
-        return gives(Reason.Code.RESTART);
+        return gives("RESTART");
     }
 
     public boolean staysAsItIs() {
         return repair() || restarts() || reload().isPresent();
     }
 
-    private boolean gives(Reason.Code code) {
-        return hops.stream().allMatch(h -> h.reasons().stream().anyMatch(r -> r.code() == code));
+    private boolean gives(String code) {
+        return hops.stream().allMatch(h -> h.reasons().contains(code));
     }
 
     public Optional<String> takesBack() {
@@ -106,7 +102,7 @@ public record Plan(
     }
 
     public boolean repair() {
-        return gives(Reason.Code.LEFT_OVER);
+        return gives("LEFT_OVER");
     }
 
     public Mode mode() {
@@ -136,11 +132,7 @@ public record Plan(
     }
 
     public boolean runsSql(PlannedHop hop) {
-        return evidence.sql().stream().anyMatch(s -> hopOf(s.batch()).equals(hop));
-    }
-
-    public String rollbackObstacle() {
-        return hops.get(0).wayBack().obstacle();
+        return evidence.sql().stream().anyMatch(s -> hopOf(s.getBatch()).equals(hop));
     }
 
     public boolean beginsHop(int batch) {

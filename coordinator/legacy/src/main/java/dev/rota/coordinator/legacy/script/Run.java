@@ -3,6 +3,7 @@ package dev.rota.coordinator.legacy.script;
 import dev.rota.coordinator.legacy.script.RunStatus.Succeeded;
 import dev.rota.coordinator.legacy.script.RunStatus.Waiting;
 import dev.rota.coordinator.legacy.script.RunStatus.Working;
+import dev.rota.wire.journal.v1.ScriptStepRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,14 +28,14 @@ public record Run(
     }
 
     private static Working working(Script script, int over, int attempt, Instant now) {
-        return new Working(attempt, script.steps().get(over).onlyIf().isPresent(), "", now);
+        return new Working(attempt, script.steps().get(over).hasOnlyIf(), "", now);
     }
 
     public boolean ended() {
         return status.endedAt().isPresent();
     }
 
-    public Optional<Script.Step> step() {
+    public Optional<ScriptStepRecord> step() {
         return ends.size() < script.steps().size() ? Optional.of(script.steps().get(ends.size())) : Optional.empty();
     }
 
@@ -42,12 +43,10 @@ public record Run(
         return ends.size() + 1;
     }
 
-    public Optional<Task.Manual> byHand() {
+    boolean awaitsConfirmation() {
         return status instanceof Working w
-                        && !w.asking()
-                        && step().map(Script.Step::task).orElse(null) instanceof Task.Manual m
-                ? Optional.of(m)
-                : Optional.empty();
+                && !w.asking()
+                && step().filter(ScriptStepRecord::hasManual).isPresent();
     }
 
     Run with(RunStatus changed) {

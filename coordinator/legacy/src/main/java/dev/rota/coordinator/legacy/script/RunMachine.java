@@ -6,6 +6,7 @@ import dev.rota.coordinator.legacy.script.RunStatus.Stopped;
 import dev.rota.coordinator.legacy.script.RunStatus.Waiting;
 import dev.rota.coordinator.legacy.script.RunStatus.Working;
 import dev.rota.coordinator.legacy.script.StepEnd.Outcome;
+import dev.rota.wire.journal.v1.ScriptStepRecord;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -47,7 +48,8 @@ public final class RunMachine {
 
     private static Move working(Run run, Working w, RunEvent event) {
         if (event instanceof RunEvent.Aborted e) {
-            return w.asking() || run.step().flatMap(Script.Step::operation).isEmpty()
+            return w.asking()
+                            || run.step().filter(ScriptStepRecord::hasOperation).isEmpty()
                     ? new Move.To(aborted(run, w, e.by(), e.at()))
                     : new Move.To(run.with(new Aborting(w, e.by(), e.at())));
         } else if (event instanceof RunEvent.ConditionHeld e && w.asking()) {
@@ -55,11 +57,11 @@ public final class RunMachine {
         } else if (event instanceof RunEvent.TaskEnded e && w.asking() == (e.outcome() == Outcome.SKIPPED)) {
             StepEnd end = end(w, e);
             boolean stops = e.outcome() == Outcome.FAILED
-                    && run.step().filter(Script.Step::goesOn).isEmpty();
+                    && run.step().filter(ScriptStepRecord::getGoesOn).isEmpty();
             return new Move.To(stops ? run.with(new Stopped(end)) : run.after(end));
         } else if (event instanceof RunEvent.RolloutBegun e && begins(run, w)) {
             return new Move.To(run.with(begun(w, e)));
-        } else if (event instanceof RunEvent.Confirmed e && run.byHand().isPresent()) {
+        } else if (event instanceof RunEvent.Confirmed e && run.awaitsConfirmation()) {
             return new Move.To(
                     run.after(end(w, new RunEvent.TaskEnded(Outcome.DONE, "", "confirmed by " + e.by(), e.at()))));
         }
@@ -101,7 +103,7 @@ public final class RunMachine {
     private static boolean begins(Run run, Working w) {
         return !w.asking()
                 && w.rollout().isEmpty()
-                && run.step().flatMap(Script.Step::operation).isPresent();
+                && run.step().filter(ScriptStepRecord::hasOperation).isPresent();
     }
 
     private static Working begun(Working w, RunEvent.RolloutBegun e) {

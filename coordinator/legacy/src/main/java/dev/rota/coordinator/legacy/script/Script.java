@@ -1,44 +1,59 @@
 package dev.rota.coordinator.legacy.script;
 
+import dev.rota.coordinator.legacy.contract.Version;
+import dev.rota.wire.journal.v1.OperationRecord;
+import dev.rota.wire.journal.v1.ScriptRecord;
+import dev.rota.wire.journal.v1.ScriptStepRecord;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Frozen copy of {@code script.Script} as of journal format 6. */
-public record Script(String name, String digest, String once, String window, List<Step> steps) {
-    public Script {
-        steps = List.copyOf(steps);
+/** What the engine needs to know of a stored script. */
+public record Script(ScriptRecord stored) {
+    public String name() {
+        return stored.getName();
     }
 
-    public record Step(String title, Task task, boolean goesOn, Optional<Question> onlyIf) {
-        public Optional<Task.Operation> operation() {
-            return task instanceof Task.Operation o ? Optional.of(o) : Optional.empty();
-        }
-
-        public Step unbound() {
-            return operation()
-                    .map(o -> new Step(title, o.unbound(), goesOn, onlyIf))
-                    .orElse(this);
-        }
-    }
-
-    public boolean patches() {
-        return steps.stream().flatMap(s -> s.operation().stream()).anyMatch(o -> o.kind() == Task.Kind.PATCH);
+    List<ScriptStepRecord> steps() {
+        return stored.getStepsList();
     }
 
     boolean beginsAs(Script other, int count) {
-        return steps.size() >= count && tasks(count).equals(other.tasks(count));
+        return steps().size() >= count && tasks(count).equals(other.tasks(count));
     }
 
     private List<Task> tasks(int count) {
-        return steps.subList(0, count).stream().map(s -> s.unbound().task()).toList();
+        return steps().subList(0, count).stream().map(Task::of).toList();
     }
 
-    public boolean waitsAt(int step) {
-        Step s = steps.get(step);
-        boolean waitsItself = s.operation().isPresent() && s.onlyIf().isEmpty();
-        return !window.isEmpty()
+    /** What a step does, in whatever window. Its versions are apart, because equal ones may be written differently. */
+    private record Task(ScriptStepRecord rest, List<Version> versions) {
+        static Task of(ScriptStepRecord step) {
+            ScriptStepRecord.Builder rest =
+                    step.toBuilder().clearTitle().clearGoesOn().clearOnlyIf();
+            if (!step.hasOperation()) {
+                return new Task(rest.build(), List.of());
+            }
+            OperationRecord operation = step.getOperation();
+            rest.getOperationBuilder()
+                    .clearRelease()
+                    .getRequestBuilder()
+                    .clearTo()
+                    .getPolicyBuilder()
+                    .clearBinding();
+            return new Task(
+                    rest.build(),
+                    Stream.of(operation.getRequest().getTo(), operation.getRelease())
+                            .filter(text -> !text.isEmpty())
+                            .map(Version::parse)
+                            .toList());
+        }
+    }
+
+    boolean waitsAt(int step) {
+        boolean waitsItself =
+                steps().get(step).hasOperation() && !steps().get(step).hasOnlyIf();
+        return !stored.getWindow().isEmpty()
                 && !waitsItself
-                && steps.subList(0, step).stream()
-                        .noneMatch(before -> before.operation().isPresent());
+                && steps().subList(0, step).stream().noneMatch(ScriptStepRecord::hasOperation);
     }
 }
