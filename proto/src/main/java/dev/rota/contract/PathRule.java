@@ -51,7 +51,7 @@ public record PathRule(
             return label;
         }
 
-        static Kind of(String label) {
+        public static Kind of(String label) {
             return Arrays.stream(values())
                     .filter(kind -> kind.label.equals(label))
                     .findFirst()

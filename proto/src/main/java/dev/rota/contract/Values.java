@@ -69,7 +69,7 @@ public final class Values {
     /** The scratch directory of a rehearsal; only in the section {@code rehearsal}. */
     public static final String REHEARSAL_DIR = "rehearsal.dir";
     /** The values that only the recipe {@code system} may use. */
-    static final Set<String> OF_SYSTEM = Set.of(PATCH_PACKAGES, PATCH_REBOOT);
+    public static final Set<String> OF_SYSTEM = Set.of(PATCH_PACKAGES, PATCH_REBOOT);
 
     /** The values that a product's recipe may use. */
     public static final Set<String> ALL = Set.of(

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 public record VersionRange(List<Term> terms) {
     private static final int MAX_TERMS = 4;
     /** What a range looks like, for messages. */
-    static final String FORM = "a version or its leading numbers (7.0), or bounds (>=6.0 <7.0), at most " + MAX_TERMS;
+    public static final String FORM =
+            "a version or its leading numbers (7.0), or bounds (>=6.0 <7.0), at most " + MAX_TERMS;
 
     public VersionRange {
         terms = List.copyOf(terms);

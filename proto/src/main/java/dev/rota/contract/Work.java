@@ -311,7 +311,7 @@ public sealed interface Work {
             Optional<String> log,
             Optional<String> directory)
             implements Work {
-        enum Verb {
+        public enum Verb {
             START,
             STOP,
             /** Makes a unit apply changes without an interruption; only for units that support reloading. */
