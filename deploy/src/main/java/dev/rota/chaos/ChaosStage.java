@@ -165,10 +165,7 @@ final class ChaosStage extends Stage {
     /** Starts a node that does not run, and waits until it answers. */
     void start(Node node) throws IOException, InterruptedException {
         command(node, "start");
-        Until.holds(
-                node.name() + " answers",
-                MENDED_WITHIN,
-                () -> nodes().ask(node, "status", "{}").isPresent());
+        nodes().awaitAnswer(node);
     }
 
     /** Runs a node's own ejabberdctl, which must succeed. */

@@ -28,10 +28,7 @@ final class Stranger {
         Node own = node.get();
         ChaosStage.wipe(own);
         nodes.control(own, "start").orThrow("starting " + own.name());
-        Until.holds(
-                own.name() + " answers",
-                WITHIN,
-                () -> nodes.ask(own, "status", "{}").isPresent());
+        nodes.awaitAnswer(own);
         nodes.control(own, "join_cluster", through.member()).orThrow("joining " + own.name());
     }
 

@@ -20,39 +20,29 @@ public final class Http {
 
     /** The response body; empty unless the request succeeded. */
     public static Optional<String> get(String url) throws InterruptedException {
-        return send(HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE).build());
+        return send(request(url));
     }
 
     /** Like {@link #get(String)}, with an Authorization header. */
     public static Optional<String> get(String url, String authorization) throws InterruptedException {
-        return send(HttpRequest.newBuilder(URI.create(url))
-                .header("Authorization", authorization)
-                .timeout(PATIENCE)
-                .build());
+        return send(request(url).header("Authorization", authorization));
     }
 
     /** Sends an empty POST with a timeout. Returns the response body; empty unless the request succeeded. */
     public static Optional<String> post(String url, Duration within) throws InterruptedException {
-        return send(HttpRequest.newBuilder(URI.create(url))
-                .timeout(within)
-                .POST(HttpRequest.BodyPublishers.noBody())
-                .build());
+        return send(request(url).timeout(within).POST(HttpRequest.BodyPublishers.noBody()));
     }
 
     /** The response body; empty unless the request succeeded. */
     public static Optional<String> put(String url, String body) throws InterruptedException {
-        return send(HttpRequest.newBuilder(URI.create(url))
-                .timeout(PATIENCE)
-                .PUT(HttpRequest.BodyPublishers.ofString(body))
-                .build());
+        return send(request(url).PUT(HttpRequest.BodyPublishers.ofString(body)));
     }
 
     /** Submits a form with an Authorization header, and returns the status; 0 if there was no response. */
     public static int form(String url, String authorization, String fields) throws InterruptedException {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+        HttpRequest request = request(url)
                 .header("Authorization", authorization)
                 .header("Content-Type", "application/x-www-form-urlencoded")
-                .timeout(PATIENCE)
                 .POST(HttpRequest.BodyPublishers.ofString(fields))
                 .build();
         try {
@@ -62,12 +52,16 @@ public final class Http {
         }
     }
 
-    private static Optional<String> send(HttpRequest request) throws InterruptedException {
+    private static Optional<String> send(HttpRequest.Builder request) throws InterruptedException {
         try {
-            HttpResponse<String> response = CLIENT.send(request, HttpResponse.BodyHandlers.ofString());
+            HttpResponse<String> response = CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
             return response.statusCode() == 200 ? Optional.of(response.body()) : Optional.empty();
         } catch (IOException doesNotAnswer) {
             return Optional.empty();
         }
+    }
+
+    private static HttpRequest.Builder request(String url) {
+        return HttpRequest.newBuilder(URI.create(url)).timeout(PATIENCE);
     }
 }

@@ -23,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Runs a command that survives an agent restart, at most once per action directory. */
 final class RunAction implements Action<Work.Run> {
@@ -31,10 +30,9 @@ final class RunAction implements Action<Work.Run> {
     public ActionResult perform(Work.Run work, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
         AbortMark abort = new AbortMark(task.directory().resolveSibling(""));
-        CommandLine plain = task.context().commandLine(work);
-        Map<String, String> variables = new TreeMap<>(plain.environment());
-        variables.put(AbortMark.VARIABLE, abort.file().toString());
-        CommandLine command = new CommandLine(plain.argv(), variables, plain.directory(), plain.stdin(), plain.user());
+        CommandLine command = task.context()
+                .commandLine(work)
+                .with(AbortMark.VARIABLE, abort.file().toString());
         // An agent of an earlier release may have started it as a process.
         Optional<ComposeCall> direct = new JobCommand(task.directory()).status() == JobCommand.Status.ABSENT
                 ? ComposeCall.of(command, task.context())

@@ -82,12 +82,7 @@ final class ServiceAction implements Action<Work.Service> {
     private static ActionResult systemd(Work.Service work, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
         String verb = verb(work).toLowerCase(Locale.ROOT);
-        CommandLine command = new CommandLine(
-                List.of("systemctl", verb, "--", work.unit()),
-                Map.of(),
-                Optional.empty(),
-                Optional.empty(),
-                RunAs.self());
+        CommandLine command = CommandLine.of(List.of("systemctl", verb, "--", work.unit()), RunAs.self());
         return ended(command, JobCommandRunner.run(command, task));
     }
 

@@ -1,13 +1,12 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.ContextFactory;
+import dev.rota.agent.job.PhaseTrial;
 import dev.rota.agent.job.rehearsal.RehearsalListener;
 import dev.rota.agent.job.rehearsal.RehearsalRun;
 import dev.rota.contract.ArtifactName;
@@ -22,13 +21,10 @@ import dev.rota.wire.agent.v1.RehearsalProgress;
 import dev.rota.wire.agent.v1.RehearsalResult;
 import dev.rota.wire.agent.v1.Rehearse;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,7 +48,6 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Try an upgrade on an isolated copy of this node, without a coordinator.")
 final class RehearseCommand implements Callable<Integer> {
-    private static final int CHUNK = 256 * 1024;
 
     @Parameters(
             arity = "0..1",
@@ -150,7 +145,13 @@ final class RehearseCommand implements Callable<Integer> {
         if (contexts.recipe().rehearsal().isEmpty()) {
             throw usage("recipe '" + contexts.recipe().name() + "' has no section 'rehearsal'");
         }
-        RehearsalRun run = new RehearsalRun(order(contexts, values), contexts, this::read, settings, listener());
+        RehearsalRun run = new RehearsalRun(
+                order(contexts, values),
+                contexts,
+                (sha256, offset, limit, sink) ->
+                        PhaseTrial.send(Objects.requireNonNull(files.get(sha256)), offset, sink),
+                settings,
+                listener());
         RehearsalResult result = LogSilencer.run(run::run);
         PrintWriter out = spec.commandLine().getOut();
         if (output.equals("json")) {
@@ -189,16 +190,6 @@ final class RehearseCommand implements Callable<Integer> {
             }
         }
         return order.build();
-    }
-
-    private void read(String sha256, long offset, Duration unusedLimit, ArtifactSource.Sink sink)
-            throws IOException, ActionFailure {
-        try (InputStream in = Files.newInputStream(Objects.requireNonNull(files.get(sha256)))) {
-            in.skipNBytes(offset);
-            for (byte[] bytes = in.readNBytes(CHUNK); bytes.length > 0; bytes = in.readNBytes(CHUNK)) {
-                sink.accept(ByteBuffer.wrap(bytes));
-            }
-        }
     }
 
     private RehearsalListener listener() {

@@ -46,11 +46,6 @@ public record Settings(
     /** A recipe with the values of its parameters. */
     public record BoundRecipe(Recipe recipe, Map<String, String> parameters) {}
 
-    /** The user that runs commands, expanded from the recipe; empty for the agent's own user. */
-    public String user() {
-        return user(recipe, node, parameters);
-    }
-
     /** Like {@link #user()}, for another recipe. */
     public static String user(Recipe recipe, String node, Map<String, String> parameters) {
         Map<String, String> values = new TreeMap<>(parameters);

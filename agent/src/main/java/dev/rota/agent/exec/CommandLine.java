@@ -32,6 +32,18 @@ public record CommandLine(
         }
     }
 
+    /** A command without variables, directory or input. */
+    public static CommandLine of(List<String> argv, RunAs user) {
+        return new CommandLine(argv, Map.of(), Optional.empty(), Optional.empty(), user);
+    }
+
+    /** The same command with one more variable. */
+    public CommandLine with(String variable, String value) {
+        Map<String, String> more = new TreeMap<>(environment);
+        more.put(variable, value);
+        return new CommandLine(argv, more, directory, stdin, user);
+    }
+
     /** The command for messages, at most 200 characters. A multi-line argument is cut to its first line. */
     public String text() {
         String text = argv.stream().map(CommandLine::firstLine).collect(Collectors.joining(" "));

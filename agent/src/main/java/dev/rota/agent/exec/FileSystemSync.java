@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /** Flushes a whole file system to disk, which is much faster than syncing thousands of files individually. */
 public final class FileSystemSync {
@@ -19,8 +17,7 @@ public final class FileSystemSync {
      * @throws IOException if that fails or takes longer than five minutes
      */
     public static void sync(Path path) throws IOException, InterruptedException {
-        CommandLine command = new CommandLine(
-                List.of("sync", "-f", path.toString()), Map.of(), Optional.empty(), Optional.empty(), RunAs.self());
+        CommandLine command = CommandLine.of(List.of("sync", "-f", path.toString()), RunAs.self());
         CommandRunner.Result result = CommandRunner.run(command, LIMIT);
         if (result.timedOut() || result.exit() != 0) {
             throw new IOException("cannot write " + path + " to the disk: "

@@ -5,8 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Waits for the host to finish booting, because systemd may start the agent before other services. */
@@ -47,8 +45,7 @@ public final class HostBoot {
     /** Whether systemd may be about to start services. */
     public boolean inProgress() throws IOException, InterruptedException {
 
-        CommandLine question = new CommandLine(
-                List.of(systemctl, "is-system-running"), Map.of(), Optional.empty(), Optional.empty(), RunAs.self());
+        CommandLine question = CommandLine.of(List.of(systemctl, "is-system-running"), RunAs.self());
         return uptime().compareTo(RECENT) <= 0
                 && BOOTING.contains(CommandRunner.run(question, ANSWER).output().strip());
     }

@@ -1,5 +1,6 @@
 package dev.rota.agent.exec;
 
+import dev.rota.agent.file.FileTrees;
 import dev.rota.input.UserPaths;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -95,6 +96,13 @@ public final class RunAs {
     /** The owner of files that the agent creates for the product; empty for the agent's own user. */
     public Optional<Ids> ids() {
         return ids;
+    }
+
+    /** Makes this user the owner of one file, directory or link. Does nothing for the agent's own user. */
+    public void give(Path path) throws IOException {
+        if (ids.isPresent()) {
+            FileTrees.chown(path, ids.get().uid(), ids.get().gid());
+        }
     }
 
     /** The name that {@link #user} accepts; empty for the agent's own user. */

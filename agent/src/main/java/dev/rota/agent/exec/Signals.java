@@ -3,8 +3,6 @@ package dev.rota.agent.exec;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /** Sends signals to processes and process groups. */
 public final class Signals {
@@ -48,7 +46,7 @@ public final class Signals {
     private static void kill(String signal, String target, RunAs user) throws InterruptedException {
         List<String> argv = List.of("/bin/sh", "-c", "kill -s \"$1\" -- \"$2\"", "rota-kill", signal, target);
         try {
-            CommandRunner.run(new CommandLine(argv, Map.of(), Optional.empty(), Optional.empty(), user), SENDING);
+            CommandRunner.run(CommandLine.of(argv, user), SENDING);
         } catch (IOException e) {
             throw new IllegalStateException("cannot start /bin/sh to send a signal", e);
         }

@@ -3,6 +3,7 @@ package dev.rota.agent.file;
 import dev.rota.archive.RawPath;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitResult;
@@ -19,11 +20,13 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Copies, replaces, deletes and changes the owner of directory trees. Never follows symbolic links. */
 public final class FileTrees {
@@ -40,6 +43,20 @@ public final class FileTrees {
     /** Whether the path exists, even as a broken link. */
     public static boolean exists(Path path) {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /** The sorted entries of a directory. */
+    public static List<Path> entries(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /** Like {@link #entries}, but none if there is no such directory. */
+    public static List<Path> entriesIfAny(Path directory) throws IOException {
+        return Files.isDirectory(directory) ? entries(directory) : List.of();
     }
 
     /** A temporary sibling path for building the target's replacement. {@link #sweep} deletes such paths. */
@@ -134,19 +151,6 @@ public final class FileTrees {
                 // The deletion reports it if it matters.
             }
         }
-    }
-
-    /** The total bytes of the files in a tree. Ignores files that are deleted concurrently. */
-    public static long size(Path tree) throws IOException, InterruptedException {
-        long[] bytes = {0};
-        visit(tree, (file, attributes) -> {
-            bytes[0] += attributes.isRegularFile() ? attributes.size() : 0;
-            return !Thread.currentThread().isInterrupted();
-        });
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-        return bytes[0];
     }
 
     /** Visits a tree depth first, each directory before its entries. Skips what is deleted meanwhile. */

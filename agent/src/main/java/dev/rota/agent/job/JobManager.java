@@ -15,8 +15,6 @@ import dev.rota.agent.action.configuration.SnapshotStore;
 import dev.rota.agent.action.observe.ErrorLog;
 import dev.rota.agent.action.observe.SystemdUnits;
 import dev.rota.agent.exec.FileSystemSync;
-import dev.rota.agent.exec.RunAs;
-import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.JobStore;
@@ -575,10 +573,7 @@ public final class JobManager implements AutoCloseable {
         if (TemplateExpander.uses(phase, Values.BACKUP_DIR)) {
             DurableFiles.directories(backup.resolveSibling(".").normalize(), DataLayout.BACKUPS_OF_A_HOP);
             DurableFiles.directories(backup);
-            Optional<RunAs.Ids> owner = context.user().ids();
-            if (owner.isPresent()) {
-                FileTrees.chown(backup, owner.get().uid(), owner.get().gid());
-            }
+            context.user().give(backup);
         }
     }
 

@@ -38,8 +38,8 @@ import java.util.function.Consumer;
 
 /** Previews or runs one recipe phase locally, without a coordinator. */
 public final class PhaseTrial {
+    private static final int CHUNK_BYTES = 256 * 1024;
     private static final int KEEP = 10;
-    private static final int CHUNK = 256 * 1024;
 
     private final ContextFactory contexts;
     private final RunStep order;
@@ -122,10 +122,11 @@ public final class PhaseTrial {
                 c.clock());
     }
 
-    private static void send(Path file, long offset, ArtifactSource.Sink sink) throws IOException, ActionFailure {
+    /** Streams a local file as an artifact. */
+    public static void send(Path file, long offset, ArtifactSource.Sink sink) throws IOException, ActionFailure {
         try (InputStream in = Files.newInputStream(file)) {
             in.skipNBytes(offset);
-            for (byte[] bytes = in.readNBytes(CHUNK); bytes.length > 0; bytes = in.readNBytes(CHUNK)) {
+            for (byte[] bytes = in.readNBytes(CHUNK_BYTES); bytes.length > 0; bytes = in.readNBytes(CHUNK_BYTES)) {
                 sink.accept(ByteBuffer.wrap(bytes));
             }
         }

@@ -15,7 +15,6 @@ import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.RunStep;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -178,7 +176,7 @@ final class ReplacedDataStore {
         }
         FileTrees.delete(directory);
         Files.deleteIfExists(recordOf(hop, node));
-        if (entries(directory.resolveSibling("")).isEmpty()) {
+        if (FileTrees.entriesIfAny(directory.resolveSibling("")).isEmpty()) {
             Files.deleteIfExists(directory.resolveSibling(""));
         }
     }
@@ -218,7 +216,7 @@ final class ReplacedDataStore {
         List<Path> paths = new ArrayList<>();
         try {
             paths.add(Files.readSymbolicLink(process.resolve("cwd")));
-            for (Path descriptor : entries(process.resolve("fd"))) {
+            for (Path descriptor : FileTrees.entriesIfAny(process.resolve("fd"))) {
                 paths.add(Files.readSymbolicLink(descriptor));
             }
         } catch (IOException gone) {
@@ -285,7 +283,7 @@ final class ReplacedDataStore {
     private static List<Path> locations(Path directory) throws IOException {
         List<Path> all = new ArrayList<>(ReplacedDataLock.stores(directory));
         boolean hasData = false;
-        for (Path entry : entries(directory)) {
+        for (Path entry : FileTrees.entriesIfAny(directory)) {
             hasData |= !entry.endsWith(NOTES)
                     && !entry.endsWith(BEYOND)
                     && ReplacedDataLock.linkedStore(entry).isEmpty();
@@ -312,8 +310,8 @@ final class ReplacedDataStore {
     private List<BackupList> records(List<String> problems) {
         List<BackupList> all = new ArrayList<>();
         try {
-            for (Path hop : entries(places.backups())) {
-                entries(hop).stream()
+            for (Path hop : FileTrees.entriesIfAny(places.backups())) {
+                FileTrees.entriesIfAny(hop).stream()
                         .filter(file -> String.valueOf(file.getFileName()).startsWith(RECORD))
                         .forEach(file -> read(file, problems).ifPresent(all::add));
             }
@@ -366,16 +364,5 @@ final class ReplacedDataStore {
 
     private Path recordOf(String hop, String node) {
         return places.replaced(hop, node).resolveSibling(RECORD + node);
-    }
-
-    private static List<Path> entries(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.sorted().toList();
-        } catch (UncheckedIOException e) {
-            throw new IOException(e);
-        }
     }
 }

@@ -1,7 +1,5 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.TermStore;
@@ -16,7 +14,6 @@ import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,15 +80,10 @@ public final class SelfTest {
                 Map.of("root", root.resolve("root").toString()),
                 real.user(),
                 new DataLayout(root.resolve("data")),
-                (sha256, offset, limit, sink) -> send(root.resolve("root/plain.tar.gz"), offset, sink),
+                (sha256, offset, limit, sink) -> PhaseTrial.send(root.resolve("root/plain.tar.gz"), offset, sink),
                 real.outputBytes(),
                 real.diskFloorBytes(),
                 real.clock());
-    }
-
-    private static void send(Path file, long offset, ArtifactSource.Sink sink) throws IOException, ActionFailure {
-        byte[] bytes = Files.readAllBytes(file);
-        sink.accept(ByteBuffer.wrap(bytes, (int) offset, bytes.length - (int) offset));
     }
 
     private Optional<String> steps() throws IOException, InterruptedException {

@@ -15,7 +15,6 @@ import dev.rota.wire.agent.v1.StepProgress;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -47,10 +46,5 @@ public final class StageRunner {
     public static Map<String, String> writeScripts(Recipe recipe, DataLayout places) throws IOException {
         ScriptFiles.write(recipe, places.scripts(recipe.digest()));
         return ScriptFiles.values(recipe, places);
-    }
-
-    /** Creates the directory for {@code ${sql.dir}}. */
-    public static void writeStatements(List<String> statements, Path directory) throws IOException {
-        ScriptFiles.writeStatements(statements, directory);
     }
 }

@@ -137,8 +137,8 @@ class SettingsLoaderTest {
     @Test
     void theUserOfCommandsMayBeAParameter() throws IOException {
         String seafile = GOOD.replace("recipe: sample", "recipe: seafile").replace("root: /srv/shop", "user: nobody");
-        assertThat(load(seafile).user()).isEqualTo("nobody");
-        assertThat(load(GOOD).user()).isEmpty();
+        assertThat(user(load(seafile))).isEqualTo("nobody");
+        assertThat(user(load(GOOD))).isEmpty();
     }
 
     @Test
@@ -297,5 +297,9 @@ class SettingsLoaderTest {
         assertThatThrownBy(() -> SettingsLoader.load(Path.of("/dev/zero"), new HostChecks(Clock.systemUTC())))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageEndingWith("larger than 4 MB");
+    }
+
+    private static String user(Settings settings) {
+        return Settings.user(settings.recipe(), settings.node(), settings.parameters());
     }
 }

@@ -7,6 +7,7 @@ import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AccessControlGrpc;
 import dev.rota.wire.operator.v1.AddReleaseRequest;
+import dev.rota.wire.operator.v1.Calendar;
 import dev.rota.wire.operator.v1.CoordinatorList;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.CreateTokenRequest;
@@ -14,6 +15,7 @@ import dev.rota.wire.operator.v1.CreatedToken;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
+import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.GetRecoveryRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.GetRunRequest;
@@ -99,6 +101,17 @@ public final class OperatorClient implements AutoCloseable {
 
     public Status status() {
         return call(stub -> stub.getStatus(GetStatusRequest.getDefaultInstance()));
+    }
+
+    /** The rollout with this id or id prefix, or a cluster's active or newest one. */
+    public Rollout rollout(String reference) {
+        GetRolloutRequest request =
+                GetRolloutRequest.newBuilder().setRollout(reference).build();
+        return call(stub -> stub.getRollout(request));
+    }
+
+    public Calendar calendar() {
+        return call(stub -> stub.getCalendar(GetCalendarRequest.getDefaultInstance()));
     }
 
     /** Uploads a module archive. Returns when the coordinator has stored and verified it. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.calendar;
 
+import com.google.common.collect.Comparators;
 import dev.rota.coordinator.domain.calendar.Freeze;
 import java.time.Instant;
 import java.util.Collection;
@@ -24,7 +25,8 @@ final class UnfrozenOpenings extends LookaheadIterator<Opening> {
     }
 
     @Override
-    @Nullable Opening find() {
+    @Nullable
+    Opening find() {
         while (rest != null || all.hasNext()) {
             Opening whole = rest == null ? all.next() : rest;
             Opening piece = first(whole);
@@ -43,13 +45,9 @@ final class UnfrozenOpenings extends LookaheadIterator<Opening> {
             if (f.covers(from)) {
                 from = f.to();
             } else if (f.from().isAfter(from)) {
-                return new Opening(earlier(from, whole.to()), earlier(f.from(), whole.to()));
+                return new Opening(Comparators.min(from, whole.to()), Comparators.min(f.from(), whole.to()));
             }
         }
-        return new Opening(earlier(from, whole.to()), whole.to());
-    }
-
-    private static Instant earlier(Instant a, Instant b) {
-        return a.isBefore(b) ? a : b;
+        return new Opening(Comparators.min(from, whole.to()), whole.to());
     }
 }

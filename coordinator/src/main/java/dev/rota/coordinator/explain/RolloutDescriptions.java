@@ -61,7 +61,7 @@ public final class RolloutDescriptions {
         PlannedHop hop = was.hop();
         long turns = was.plan().batchesOf(hop).stream()
                 .flatMap(b -> b.lanes().stream())
-                .filter(l -> l.steps().stream().anyMatch(s -> s.phase() == Phase.VERIFY))
+                .filter(l -> l.has(Phase.VERIFY))
                 .map(Plan.Lane::node)
                 .distinct()
                 .count();

@@ -135,9 +135,6 @@ public final class RecipeChange {
     }
 
     private Stream<PlannedStep> steps(int firstBatch) {
-        return plan.batches().stream()
-                .skip(Math.max(0, firstBatch))
-                .flatMap(b -> b.lanes().stream())
-                .flatMap(l -> l.steps().stream());
+        return plan.batches().stream().skip(Math.max(0, firstBatch)).flatMap(Batch::steps);
     }
 }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * A named sequence of maintenance steps.
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  * @param finallySteps what runs when the run has succeeded, has failed or is aborted; no operation and no manual step
  * @param repeats whether it runs once in each opening of its window
  */
+@Value.Builder
 public record Script(
         String name,
         String digest,
@@ -22,7 +24,8 @@ public record Script(
         String window,
         List<Step> steps,
         List<Step> finallySteps,
-        boolean repeats) {
+        boolean repeats)
+        implements WithScript {
 
     /** The maximum number of steps in a script. */
     public static final int MAX_STEPS = 100;
@@ -73,17 +76,9 @@ public record Script(
         }
     }
 
-    public Script withDigest(String sha256) {
-        return new Script(name, sha256, once, window, steps, finallySteps, repeats);
-    }
-
     /** A copy with the given {@code once} key. */
     public Script once(String occasion) {
-        return new Script(name, digest, occasion, window, steps, finallySteps, repeats);
-    }
-
-    public Script withSteps(List<Step> others) {
-        return new Script(name, digest, once, window, others, finallySteps, repeats);
+        return withOnce(occasion);
     }
 
     /** The steps in the order of their numbers: those under {@code finally} come last. */

@@ -151,7 +151,16 @@ class EntryCodecTest {
                         "q15", "chat", "it waits for n2", AT, Optional.of(new Entry.SilentAgent("chat-1", "n2"))));
         all.put("coordinator-removed", new Entry.CoordinatorDeclared("q10", "rota-1", ""));
         Survey survey = new Survey(
-                Installations.FACTS, List.of("2 rooms"), "", "the old packages are gone", List.of(), Optional.empty());
+                Installations.FACTS,
+                List.of("2 rooms"),
+                "",
+                "the old packages are gone",
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
         all.put(
                 "plan-surveyed",
                 new Entry.PlanMade(

@@ -218,7 +218,17 @@ class AvailabilityPlannerTest {
     }
 
     private static Situation stopped(Situation s, String... nodes) {
-        Survey onDisk = new Survey(Map.of(), List.of(), "", "", List.of(), Version.tryParse("1.0"));
+        Survey onDisk = new Survey(
+                Map.of(),
+                List.of(),
+                "",
+                "",
+                List.of(),
+                Version.tryParse("1.0"),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
         Stream.of(nodes).forEach(node -> s.stopped(node).surveyed(node, onDisk));
         return s;
     }

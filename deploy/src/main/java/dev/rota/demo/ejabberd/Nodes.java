@@ -123,10 +123,7 @@ public final class Nodes {
             control(node, "start").orThrow("starting " + node.name());
         }
         for (Node node : all) {
-            Until.holds(
-                    node.name() + " answers",
-                    STATE_WITHIN,
-                    () -> ask(node, "status", "{}").isPresent());
+            awaitAnswer(node);
         }
         Node first = all.get(0);
         for (Node node : all.subList(1, all.size())) {
@@ -145,16 +142,20 @@ public final class Nodes {
         }
     }
 
+    public void awaitAnswer(Node node) throws IOException, InterruptedException {
+        Until.holds(
+                node.name() + " answers",
+                STATE_WITHIN,
+                () -> ask(node, "status", "{}").isPresent());
+    }
+
     /** Restarts a node, and returns the time that ejabberd's own commands took. */
     Duration stopAndStart(Node node) throws IOException, InterruptedException {
         long begun = System.nanoTime();
         control(node, "stop").orThrow("stopping " + node.name());
         Until.holds(node.name() + " has gone", STATE_WITHIN, () -> machine(node).isEmpty());
         control(node, "start").orThrow("starting " + node.name());
-        Until.holds(
-                node.name() + " answers",
-                STATE_WITHIN,
-                () -> ask(node, "status", "{}").isPresent());
+        awaitAnswer(node);
         return Duration.ofNanos(System.nanoTime() - begun);
     }
 

@@ -1,5 +1,6 @@
 package dev.rota.demo.nextcloud;
 
+import com.google.common.hash.Hashing;
 import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Site;
 import dev.rota.demo.standin.ReleaseArchive;
@@ -7,10 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
@@ -105,12 +103,7 @@ final class Releases {
     }
 
     private static String sha512(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-512").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return Hashing.sha512().hashString(text, StandardCharsets.UTF_8).toString();
     }
 
     /** An app's metadata: its version and the majors that it supports. */

@@ -2,7 +2,6 @@ package dev.rota.load.xmpp;
 
 import dev.rota.internal.DaemonThreads;
 import dev.rota.load.Endpoints;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +31,6 @@ public final class XmppLoad implements AutoCloseable {
     private final Duration pace;
 
     /** Creates an even number of users who share one password and send a message every {@code pace}. */
-    public XmppLoad(InetSocketAddress address, String domain, int users, String password, Duration pace) {
-        this(Endpoints.of(address), domain, users, password, pace);
-    }
-
-    /** Users who fail over among several addresses. */
     public XmppLoad(Endpoints endpoints, String domain, int users, String password, Duration pace) {
         if (users < 2 || users % 2 != 0) {
             throw new IllegalArgumentException("users have partners: " + users + " is not an even number above 0");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.rota.load.Endpoints;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -21,7 +22,7 @@ class XmppLoadTest {
     @BeforeEach
     void start() throws IOException, InterruptedException {
         server = new ChatServer();
-        load = new XmppLoad(server.address(), "localhost", 4, "secret", PACE);
+        load = new XmppLoad(Endpoints.of(server.address()), "localhost", 4, "secret", PACE);
         load.start();
     }
 
@@ -76,7 +77,7 @@ class XmppLoadTest {
 
     @Test
     void everyUserNeedsAPartner() {
-        assertThatThrownBy(() -> new XmppLoad(server.address(), "localhost", 3, "secret", PACE))
+        assertThatThrownBy(() -> new XmppLoad(Endpoints.of(server.address()), "localhost", 3, "secret", PACE))
                 .hasMessage("users have partners: 3 is not an even number above 0");
     }
 }

@@ -6,9 +6,9 @@ import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.SmokeRun;
-import dev.rota.agent.action.release.ReleaseDirectories;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
+import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.Monitoring.TestAccountCommands;
 import dev.rota.contract.Recipe;
@@ -138,7 +138,7 @@ public final class TestAccount {
         if (Files.isDirectory(backup)) {
             // A rollback unpacks files there, so the oldest entry tells when the backup was made.
             contained = true;
-            for (Path entry : ReleaseDirectories.entries(backup)) {
+            for (Path entry : FileTrees.entriesIfAny(backup)) {
                 contained &= Files.getLastModifiedTime(entry).compareTo(created) > 0;
             }
         }
@@ -199,11 +199,8 @@ public final class TestAccount {
         StepContext context = contexts.get();
         Work.Run expanded = (Work.Run) context.values().work(command);
         CommandLine line = context.commandLine(expanded);
-        Map<String, String> environment = new TreeMap<>(line.environment());
-        environment.put("ROTA_ACCOUNT", name);
-        environment.put("ROTA_ACCOUNT_PASSWORD", password);
-        CommandRunner.Result result = CommandRunner.run(
-                new CommandLine(line.argv(), environment, line.directory(), line.stdin(), line.user()), LIMIT);
+        CommandRunner.Result result =
+                CommandRunner.run(line.with("ROTA_ACCOUNT", name).with("ROTA_ACCOUNT_PASSWORD", password), LIMIT);
         if (result.timedOut()) {
             throw new ActionFailure(StepCode.TIMED_OUT, "the product did not answer within " + Text.duration(LIMIT));
         }

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +53,7 @@ public final class ArchiveTrees {
                     files.resolve(name(archive) + BackupVerifier.COPY_OF),
                     BackupVerifier.original(archive).orElse(sha256) + "\n");
         }
-        for (Path entry : entries(backup)) {
+        for (Path entry : FileTrees.entries(backup)) {
             if (!name(entry).equals(SCRATCH)
                     && archives.stream().noneMatch(archive -> name(entry).startsWith(name(archive)))) {
                 FileTrees.copy(entry, files.resolve(name(entry)), bytes -> {});
@@ -65,7 +64,7 @@ public final class ArchiveTrees {
     /** Makes the backup's directory from a tree, which it uses up. What the directory had is kept, as NAME.damaged. */
     public void pack(Path tree, Path backup) throws ActionFailure, IOException, InterruptedException {
         Path made = tree.resolve(FILES);
-        for (Path content : entries(tree.resolve(ARCHIVES))) {
+        for (Path content : FileTrees.entries(tree.resolve(ARCHIVES))) {
             Path manifest = content.resolve(Manifest.NAME);
             boolean recorded = Files.exists(manifest)
                     && Manifest.tellsOfAttributes(
@@ -76,14 +75,14 @@ public final class ArchiveTrees {
                     new ArchiveJob(
                             recorded ? ArchiveJob.Operation.CREATE : ArchiveJob.Operation.CREATE_UNRECORDED,
                             made.resolve(name(content)),
-                            entries(content),
+                            FileTrees.entries(content),
                             "",
                             data,
                             diskFloorBytes),
                     progress);
             FileTrees.delete(content);
         }
-        for (Path old : entries(backup)) {
+        for (Path old : FileTrees.entries(backup)) {
             if (!name(old).endsWith(".damaged") && !name(old).equals(SCRATCH)) {
                 Path aside = old.resolveSibling(name(old) + ".damaged");
                 FileTrees.delete(aside);
@@ -91,16 +90,10 @@ public final class ArchiveTrees {
             }
         }
         // A digest file makes its archive count, so those come last.
-        for (Path entry : entries(made).stream()
+        for (Path entry : FileTrees.entries(made).stream()
                 .sorted(Comparator.comparing(file -> name(file).endsWith(BackupVerifier.SIDECAR)))
                 .toList()) {
             DurableFiles.move(entry, backup.resolve(name(entry)));
-        }
-    }
-
-    private static List<Path> entries(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.sorted().toList();
         }
     }
 

@@ -137,9 +137,7 @@ final class PrecopyWriter {
 
     private static String fileSystemType(Path path) throws IOException, InterruptedException {
         List<String> words = List.of("stat", "-f", "-c", "%T", path.toString());
-        return CommandRunner.run(
-                        new CommandLine(words, Map.of(), Optional.empty(), Optional.empty(), RunAs.self()),
-                        Duration.ofMinutes(1))
+        return CommandRunner.run(CommandLine.of(words, RunAs.self()), Duration.ofMinutes(1))
                 .output()
                 .strip();
     }

@@ -102,7 +102,7 @@ public final class RestoreAction implements Action<Work.Restore> {
             staging.run(NOTE, unpacked.attributes().notes(), task.deadline());
         }
         FileSystemSync.sync(fresh);
-        for (Path entry : entries(fresh)) {
+        for (Path entry : FileTrees.entries(fresh)) {
             Path target = to.resolve(entry.getFileName());
             boolean linked = Files.isSymbolicLink(entry);
             if (linked && Files.isDirectory(entry)) {
@@ -115,7 +115,7 @@ public final class RestoreAction implements Action<Work.Restore> {
                 move(entry, target);
             }
         }
-        if (!entries(fresh).isEmpty()) {
+        if (!FileTrees.entries(fresh).isEmpty()) {
             staging.run(REPLACE, List.of(), task.deadline());
         }
         DurableFiles.sync(to);
@@ -140,7 +140,7 @@ public final class RestoreAction implements Action<Work.Restore> {
 
         /** An entry replaces the path that the recipe archives under its name, or else that of {@code to}. */
         void adoptAccessRules(List<Path> origins) throws IOException {
-            for (Path entry : entries(fresh)) {
+            for (Path entry : FileTrees.entries(fresh)) {
                 Path current = origins.stream()
                         .filter(origin -> origin.endsWith(entry.getFileName()))
                         .findFirst()
@@ -158,7 +158,7 @@ public final class RestoreAction implements Action<Work.Restore> {
         }
 
         void discard() throws ActionFailure, IOException, InterruptedException {
-            if (Files.isDirectory(fresh) && entries(fresh).stream().anyMatch(Files::isSymbolicLink)) {
+            if (Files.isDirectory(fresh) && FileTrees.entries(fresh).stream().anyMatch(Files::isSymbolicLink)) {
                 run(
                         "discard_unpacked \"$fresh\"",
                         List.of(),
@@ -199,10 +199,7 @@ public final class RestoreAction implements Action<Work.Restore> {
         }
         createParents(to.toAbsolutePath());
         DurableFiles.directory(to);
-        Optional<RunAs.Ids> owner = user.ids();
-        if (owner.isPresent()) {
-            FileTrees.chown(to, owner.get().uid(), owner.get().gid());
-        }
+        user.give(to);
     }
 
     /** Another revision of the recipe may have made the backup with the other compression. */
@@ -227,12 +224,6 @@ public final class RestoreAction implements Action<Work.Restore> {
                 .orElseThrow(
                         () -> new ActionFailure(StepCode.BAD_PATH, "backup " + from + " has no digest file " + sidecar))
                 .split("\\s", 2)[0];
-    }
-
-    private static List<Path> entries(Path directory) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.toList();
-        }
     }
 
     private static void move(Path saved, Path target) throws IOException {

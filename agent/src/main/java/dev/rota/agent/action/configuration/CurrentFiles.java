@@ -270,10 +270,7 @@ final class CurrentFiles {
         }
         Work.Run work = (Work.Run) context.values().work(query.get());
         CommandLine plain = context.commandLine(work);
-        Map<String, String> variables = new TreeMap<>(plain.environment());
-        variables.put("ROTA_CHANGED", String.join("\n", changed));
-        CommandRunner.Result result =
-                run(new CommandLine(plain.argv(), variables, plain.directory(), plain.stdin(), plain.user()));
+        CommandRunner.Result result = run(plain.with("ROTA_CHANGED", String.join("\n", changed)));
         Optional<OutputExpectations.Mismatch> mismatch =
                 OutputExpectations.mismatch(plain.text(), work, result.exit(), result.output());
         if (mismatch.isPresent()) {
@@ -299,7 +296,7 @@ final class CurrentFiles {
     }
 
     private CommandRunner.Result run(RunAs user, String... argv) throws IOException, InterruptedException {
-        return run(new CommandLine(List.of(argv), Map.of(), Optional.empty(), Optional.empty(), user));
+        return run(CommandLine.of(List.of(argv), user));
     }
 
     private CommandRunner.Result run(CommandLine command) throws IOException, InterruptedException {

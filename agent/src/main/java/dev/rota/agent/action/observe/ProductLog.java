@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -111,6 +110,6 @@ public final class ProductLog {
     }
 
     private static CommandLine command(RunAs user, String... words) {
-        return new CommandLine(List.of(words), Map.of(), Optional.empty(), Optional.empty(), user);
+        return CommandLine.of(List.of(words), user);
     }
 }

@@ -12,8 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Finds the host's services that ran before the node's turn and have failed since. The record of them outlasts a reboot. */
@@ -91,8 +89,7 @@ public final class SystemdUnits {
     /** Runs a query about the host as the agent's own user. */
     static String output(List<String> command) throws IOException, InterruptedException {
         String name = Path.of(command.get(0)).getFileName() + " " + command.get(1);
-        CommandRunner.Result result = CommandRunner.list(
-                new CommandLine(command, Map.of(), Optional.empty(), Optional.empty(), RunAs.self()), LIMIT);
+        CommandRunner.Result result = CommandRunner.list(CommandLine.of(command, RunAs.self()), LIMIT);
         if (result.timedOut()) {
             throw new InterruptedIOException(name + " timed out");
         } else if (result.truncated() || result.exit() != 0) {

@@ -2,11 +2,11 @@ package dev.rota.agent.action.packages;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
-import dev.rota.agent.action.release.ReleaseDirectories;
 import dev.rota.agent.exec.BundledScripts;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.CommandRunner;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.StepCode;
 import dev.rota.contract.Version;
@@ -121,7 +121,7 @@ public final class PackageManager {
     /** Inspects this manager's package files in a directory, which may be missing. */
     List<PackageFile> inspectDirectory(Path directory) throws ActionFailure, IOException, InterruptedException {
         String suffix = format == ArtifactFormat.DEB ? ".deb" : ".rpm";
-        return inspect(ReleaseDirectories.entries(directory).stream()
+        return inspect(FileTrees.entriesIfAny(directory).stream()
                 .filter(file -> file.toString().endsWith(suffix))
                 .toList());
     }

@@ -3,7 +3,6 @@ package dev.rota.agent.action.packages;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.ArtifactRef;
-import dev.rota.agent.action.release.ReleaseDirectories;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
@@ -116,7 +115,7 @@ final class PackageStaging {
     void extract(Path to) throws ActionFailure, IOException, InterruptedException {
         if (FileTrees.exists(to)
                 && !Files.exists(to.resolve(MARKER))
-                && !(Files.isDirectory(to) && ReleaseDirectories.entries(to).isEmpty())) {
+                && !(Files.isDirectory(to) && FileTrees.entriesIfAny(to).isEmpty())) {
             throw new ActionFailure(StepCode.BAD_PATH, to + " exists and was not staged by Rota; move it away first");
         }
         DurableFiles.directories(to.resolveSibling(".").normalize(), FileModes.permissions(0755));

@@ -3,7 +3,6 @@ package dev.rota.agent.action.packages;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.release.FetchedArtifact;
-import dev.rota.agent.action.release.ReleaseDirectories;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.ArtifactFormat;
 import dev.rota.contract.BundleManifest;
@@ -123,7 +122,7 @@ public final class PackageStore {
     /** All sets, the highest release first. */
     public List<PackageSet> sets() throws IOException {
         List<PackageSet> sets = new ArrayList<>();
-        for (Path file : ReleaseDirectories.entries(directory.resolve("releases"))) {
+        for (Path file : FileTrees.entriesIfAny(directory.resolve("releases"))) {
             Optional<Version> release = Version.tryParse(String.valueOf(file.getFileName()));
             if (release.isPresent() && file.endsWith(release.get().text())) {
                 sets.add(read(release.get(), file));
@@ -181,7 +180,7 @@ public final class PackageStore {
                 .flatMap(set -> set.present().stream())
                 .map(e -> path(e.file()))
                 .collect(Collectors.toSet());
-        for (Path file : ReleaseDirectories.entries(directory.resolve("files"))) {
+        for (Path file : FileTrees.entriesIfAny(directory.resolve("files"))) {
             if (!used.contains(file)) {
                 FileTrees.delete(file);
             }

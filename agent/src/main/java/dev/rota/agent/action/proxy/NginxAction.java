@@ -173,8 +173,7 @@ public final class NginxAction implements Action<Work.Nginx> {
         List<String> words = new ArrayList<>(work.program());
         words.addAll(List.of(arguments));
         return CommandRunner.run(
-                new CommandLine(words, Map.of(), Optional.empty(), Optional.empty(), RunAs.self()),
-                task.deadline().remaining(COMMAND_LIMIT));
+                CommandLine.of(words, RunAs.self()), task.deadline().remaining(COMMAND_LIMIT));
     }
 
     /** A worker and its master process. A host may run several masters. */

@@ -16,7 +16,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Finds the directory of a release however its version is spelled: {@code releases/26.07} is also release 26.7.0. */
 public final class ReleaseDirectories {
@@ -66,7 +65,7 @@ public final class ReleaseDirectories {
                 .matcher(path.toString());
         if (parts.matches()) {
             Pattern sibling = Pattern.compile(Pattern.quote(parts.group(2)) + "(.+)" + Pattern.quote(parts.group(3)));
-            for (Path entry : entries(Path.of(parts.group(1)))) {
+            for (Path entry : FileTrees.entriesIfAny(Path.of(parts.group(1)))) {
                 Matcher name = sibling.matcher(String.valueOf(entry.getFileName()));
                 Path candidate = entry.resolve(parts.group(4).replaceFirst("^/", ""));
                 if (name.matches() && Files.exists(candidate)) {
@@ -78,15 +77,5 @@ public final class ReleaseDirectories {
             }
         }
         return found;
-    }
-
-    /** The sorted entries of a directory; none if it is missing. */
-    public static List<Path> entries(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(directory)) {
-            return entries.sorted().toList();
-        }
     }
 }

@@ -12,8 +12,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -62,8 +60,7 @@ public final class Supervisor {
                 "--property=CPUWeight=10",
                 "--property=IOWeight=10");
         List<String> probe = Stream.concat(scope.stream(), Stream.of("true")).toList();
-        CommandRunner.Result result = CommandRunner.run(
-                new CommandLine(probe, Map.of(), Optional.empty(), Optional.empty(), RunAs.self()), PROBE_LIMIT);
+        CommandRunner.Result result = CommandRunner.run(CommandLine.of(probe, RunAs.self()), PROBE_LIMIT);
         return result.exit() == 0 ? scope : List.of();
     }
 

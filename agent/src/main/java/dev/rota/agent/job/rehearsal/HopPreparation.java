@@ -13,6 +13,7 @@ import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.StageRunner;
+import dev.rota.agent.job.store.ScriptFiles;
 import dev.rota.contract.Values;
 import dev.rota.contract.Work;
 import dev.rota.file.DurableFiles;
@@ -41,7 +42,7 @@ record HopPreparation(Scratch scratch, ContextFactory contexts) {
             FileTrees.copy(original.toRealPath(), state, bytes -> {});
         } else {
             DurableFiles.directories(state, FileModes.permissions(0711));
-            Scratch.give(state, contexts.user());
+            contexts.user().give(state);
         }
         own.putAll(StageRunner.writeScripts(contexts.recipe(), new DataLayout(scratch.shared())));
         own.put(Values.REHEARSAL_DIR, scratch.work().toString());
@@ -60,7 +61,7 @@ record HopPreparation(Scratch scratch, ContextFactory contexts) {
         DataLayout places = Scratch.layout(scratch.shared(), index);
         DurableFiles.directories(places.data(), FileModes.permissions(0711));
         Path statements = places.data().resolve("sql");
-        StageRunner.writeStatements(hop.getSqlList(), statements);
+        ScriptFiles.writeStatements(hop.getSqlList(), statements);
         values.put(Values.SQL_DIR, statements.toString());
         Optional<ArtifactRef> artifact = Scratch.artifact(hop.getArtifact());
         values.put(

@@ -15,8 +15,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -132,8 +130,7 @@ final class LimitWatch implements AutoCloseable {
         }
         List<String> du = List.of("nice", "ionice", "-t", "-c", "2", "-n", "7", "du", "-skx", directory.toString());
         // du complains about files that vanish meanwhile, but still prints the total.
-        String output = CommandRunner.run(
-                        new CommandLine(du, Map.of(), Optional.empty(), Optional.empty(), RunAs.self()), budget.time())
+        String output = CommandRunner.run(CommandLine.of(du, RunAs.self()), budget.time())
                 .output();
         Matcher total = TOTAL.matcher(output);
         if (!total.find()) {

@@ -108,7 +108,7 @@ record SandboxLayout(Scratch scratch, ContextFactory contexts, RehearsalSettings
         if (!Files.exists(directory)) {
             create(directory.resolveSibling(""));
             DurableFiles.directories(directory, FileModes.permissions(0755));
-            Scratch.give(directory, contexts.user());
+            contexts.user().give(directory);
         }
     }
 }

@@ -81,13 +81,6 @@ record Scratch(Path path) {
                 : Optional.of(new ArtifactRef(wire.getSha256(), wire.getSizeBytes(), wire.getFileName()));
     }
 
-    static void give(Path file, RunAs user) throws IOException {
-        Optional<RunAs.Ids> ids = user.ids();
-        if (ids.isPresent()) {
-            FileTrees.chown(file, ids.get().uid(), ids.get().gid());
-        }
-    }
-
     Path shared() {
         return path.resolve("s");
     }
@@ -114,8 +107,8 @@ record Scratch(Path path) {
         DurableFiles.directories(shared(), FileModes.permissions(0711));
         DurableFiles.directories(work(), FileModes.permissions(0755));
         DurableFiles.directory(backup());
-        give(backup(), user);
-        give(work(), user);
+        user.give(backup());
+        user.give(work());
     }
 
     void seal() throws IOException {

@@ -138,7 +138,7 @@ public final class StageWorker {
         }
         Path listing = setup.directory().resolve("listing-" + UUID.randomUUID());
         DurableFiles.write(listing, "");
-        Scratch.give(listing, user);
+        user.give(listing);
         StepResult result = run(
                 spec.with(spec.actions().stream()
                         .map(action -> appendingTo(listing, action))

@@ -72,19 +72,13 @@ public final class ReplacedDataLock {
 
     /** Lets a command that runs as this user work on the directory and its stores. */
     public static void open(Path directory, RunAs user) throws IOException {
-        Optional<RunAs.Ids> owner = user.ids();
-        if (owner.isPresent()) {
-            FileTrees.chown(directory, owner.get().uid(), owner.get().gid());
-        }
+        user.give(directory);
         unlock(directory, user);
     }
 
     private static void unlock(Path directory, RunAs user) throws IOException {
-        Optional<RunAs.Ids> owner = user.ids();
         for (Path store : stores(directory)) {
-            if (owner.isPresent()) {
-                FileTrees.chown(store, owner.get().uid(), owner.get().gid());
-            }
+            user.give(store);
             setMode(store, OPEN);
         }
     }

@@ -4,7 +4,6 @@ import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.plan.PlanStepsView;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
-import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.Hold;
 import dev.rota.wire.operator.v1.ManualStep;
 import dev.rota.wire.operator.v1.OperatorGrpc;
@@ -33,9 +32,7 @@ public final class ManualStepPrompt {
             if (result != ExitCode.HELD) {
                 return result;
             }
-            rollout = client.call(
-                    OperatorGrpc.getGetRolloutMethod(),
-                    GetRolloutRequest.newBuilder().setRollout(started.getId()).build());
+            rollout = client.rollout(started.getId());
             List<String> due = rollout.getHold().getStepsList();
             if (due.isEmpty()) {
                 return result;

@@ -12,7 +12,6 @@ import dev.rota.cli.view.calendar.FreezesView;
 import dev.rota.wire.operator.v1.AddFreezeRequest;
 import dev.rota.wire.operator.v1.Calendar;
 import dev.rota.wire.operator.v1.Freeze;
-import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,14 +67,16 @@ public final class AddFreezeCommand extends RemoteCommand {
                 paramLabel = "TIME",
                 converter = TimeArgument.Converter.class,
                 description = "End of the freeze. A date alone means the end of that day.")
-        @Nullable TimeArgument to;
+        @Nullable
+        TimeArgument to;
 
         @Option(
                 names = "--for",
                 paramLabel = "TIME",
                 converter = LengthConverter.class,
                 description = "Duration from the start, such as 2h or 14d.")
-        @Nullable Duration length;
+        @Nullable
+        Duration length;
     }
 
     @Option(
@@ -96,7 +97,8 @@ public final class AddFreezeCommand extends RemoteCommand {
             names = "--zone",
             paramLabel = "ZONE",
             description = "Time zone of dates and local times, such as Europe/Berlin. Default: this host's.")
-    @Nullable ZoneId zone;
+    @Nullable
+    ZoneId zone;
 
     @Mixin
     ScopeOptions scope = new ScopeOptions();
@@ -144,7 +146,7 @@ public final class AddFreezeCommand extends RemoteCommand {
 
     /** The same freeze. Starts that have both passed count as equal. */
     private Optional<Freeze> existing(OperatorClient client, Freeze wanted) {
-        Calendar calendar = client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance());
+        Calendar calendar = client.calendar();
         Predicate<Freeze> begun = f -> Timestamps.compare(f.getFrom(), calendar.getNow()) <= 0;
         return calendar.getFreezesList().stream()
                 .filter(f -> (name.isEmpty() || f.getName().equals(name))
@@ -174,7 +176,7 @@ public final class AddFreezeCommand extends RemoteCommand {
         if (!from.relative() && (end.to == null || !end.to.relative())) {
             return here;
         }
-        Calendar calendar = client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance());
+        Calendar calendar = client.calendar();
         return calendar.hasNow() ? Instant.ofEpochMilli(Timestamps.toMillis(calendar.getNow())) : here;
     }
 }

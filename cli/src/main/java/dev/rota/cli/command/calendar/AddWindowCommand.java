@@ -11,7 +11,6 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.calendar.WindowsView;
 import dev.rota.cli.view.layout.Units;
 import dev.rota.wire.operator.v1.AddWindowRequest;
-import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.PreviewWindowsRequest;
 import dev.rota.wire.operator.v1.Window;
@@ -148,10 +147,7 @@ public final class AddWindowCommand extends RemoteCommand {
         try {
             return ifNeeded.unlessFound(
                     context(),
-                    () -> client
-                            .call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance())
-                            .getWindowsList()
-                            .stream()
+                    () -> client.calendar().getWindowsList().stream()
                             .filter(stored -> same(stored, window))
                             .findFirst(),
                     "window " + name + " exists",

@@ -1,13 +1,11 @@
 package dev.rota.cli.command.calendar;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.calendar.FreezesView;
 import dev.rota.contract.RefusalCode;
-import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
 import picocli.CommandLine.Command;
@@ -35,13 +33,7 @@ import picocli.CommandLine.Parameters;
 public final class FreezesCommand extends RemoteCommand {
     @Override
     protected ExitCode run(OperatorClient client) {
-        return list(context(), client);
-    }
-
-    private static ExitCode list(CommandContext context, OperatorClient client) {
-        return context.show(
-                client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()),
-                FreezesView::text);
+        return context().show(client.calendar(), FreezesView::text);
     }
 
     @Command(
@@ -52,7 +44,7 @@ public final class FreezesCommand extends RemoteCommand {
     public static final class List extends RemoteCommand {
         @Override
         protected ExitCode run(OperatorClient client) {
-            return list(context(), client);
+            return context().show(client.calendar(), FreezesView::text);
         }
     }
 

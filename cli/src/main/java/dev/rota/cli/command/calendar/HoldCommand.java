@@ -7,7 +7,6 @@ import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.calendar.GlobalPauseView;
 import dev.rota.wire.operator.v1.Calendar;
-import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.HoldAllRequest;
 import dev.rota.wire.operator.v1.ListRolloutsRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
@@ -37,11 +36,13 @@ import picocli.CommandLine.Option;
         footer = {"  rota hold --all 'the storage is failing'", "  rota hold", "  rota hold --release"})
 public final class HoldCommand extends RemoteCommand {
     @ArgGroup
-    @Nullable Change change;
+    @Nullable
+    Change change;
 
     static final class Change {
         @Option(names = "--all", paramLabel = "REASON", description = "Pause all rollouts, with this reason.")
-        @Nullable String reason;
+        @Nullable
+        String reason;
 
         @Option(names = "--release", description = "Resume all rollouts, subject to windows and freezes.")
         boolean release;
@@ -54,9 +55,7 @@ public final class HoldCommand extends RemoteCommand {
     protected ExitCode run(OperatorClient client) {
         return ifNeeded.unlessFound(
                 context(),
-                () -> Optional.of(client.call(
-                                OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()))
-                        .filter(this::holds),
+                () -> Optional.of(client.calendar()).filter(this::holds),
                 change != null && change.release ? "there is no global pause" : "all rollouts are paused",
                 () -> show(client));
     }
@@ -72,7 +71,7 @@ public final class HoldCommand extends RemoteCommand {
 
     private ExitCode show(OperatorClient client) {
         Calendar calendar = change == null
-                ? client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance())
+                ? client.calendar()
                 : change.reason == null ? release(client) : hold(client, change.reason);
         if (change != null && change.release && !context().json()) {
             context().console().note("Released the global pause.");

@@ -1,7 +1,6 @@
 package dev.rota.cli.command.calendar;
 
 import dev.rota.cli.client.OperatorClient;
-import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -45,13 +44,7 @@ import picocli.CommandLine.Parameters;
 public final class WindowsCommand extends RemoteCommand {
     @Override
     protected ExitCode run(OperatorClient client) {
-        return list(context(), client);
-    }
-
-    private static ExitCode list(CommandContext context, OperatorClient client) {
-        return context.show(
-                client.call(OperatorGrpc.getGetCalendarMethod(), GetCalendarRequest.getDefaultInstance()),
-                WindowsView::text);
+        return context().show(client.calendar(), WindowsView::text);
     }
 
     @Command(
@@ -62,7 +55,7 @@ public final class WindowsCommand extends RemoteCommand {
     public static final class List extends RemoteCommand {
         @Override
         protected ExitCode run(OperatorClient client) {
-            return list(context(), client);
+            return context().show(client.calendar(), WindowsView::text);
         }
     }
 

@@ -12,7 +12,6 @@ import dev.rota.cli.view.rollout.RolloutView;
 import dev.rota.contract.RefusalCode;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
-import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Rollout;
@@ -56,7 +55,8 @@ public final class ApplyCommand extends RemoteCommand {
             fallbackValue = "any",
             hidden = true,
             description = "Planning options; rejected here.")
-    @Nullable String binding;
+    @Nullable
+    String binding;
 
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();
@@ -93,9 +93,7 @@ public final class ApplyCommand extends RemoteCommand {
         Plan saved = client.call(
                 OperatorGrpc.getGetPlanMethod(),
                 GetPlanRequest.newBuilder().setPlanId(plan).build());
-        Rollout newest = client.call(
-                OperatorGrpc.getGetRolloutMethod(),
-                GetRolloutRequest.newBuilder().setRollout(saved.getCluster()).build());
+        Rollout newest = client.rollout(saved.getCluster());
         String state = newest.getState();
         if (!newest.getPlanId().equals(saved.getId()) || saved.getHostsCount() > 0) {
             return Optional.empty();

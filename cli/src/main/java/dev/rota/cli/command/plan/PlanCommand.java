@@ -14,7 +14,6 @@ import dev.rota.option.PlanKind;
 import dev.rota.option.PlanOption;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
-import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Rollout;
@@ -126,9 +125,7 @@ public final class PlanCommand extends RemoteCommand {
 
     /** The cluster's newest rollout, if it is the requested rollback and has succeeded. */
     private Optional<Rollout> finishedRollback(OperatorClient client) {
-        return Optional.of(client.call(
-                        OperatorGrpc.getGetRolloutMethod(),
-                        GetRolloutRequest.newBuilder().setRollout(cluster).build()))
+        return Optional.of(client.rollout(cluster))
                 .filter(r -> r.getRollbackOf().equals(request().getRollbackOf())
                         && r.getState().equals("succeeded"));
     }

@@ -179,9 +179,7 @@ final class RemedyRunner {
         if (result != ExitCode.ROLLOUT_FAILED && result != ExitCode.HELD) {
             return result;
         }
-        Rollout now = client.call(
-                OperatorGrpc.getGetRolloutMethod(),
-                GetRolloutRequest.newBuilder().setRollout(rollout.getId()).build());
+        Rollout now = client.rollout(rollout.getId());
         if (asksAbout(now.getHold())) {
             return follow(confirmRestore(now));
         }

@@ -10,8 +10,6 @@ import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.rollout.OutcomeView;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.FinalizeRolloutRequest;
-import dev.rota.wire.operator.v1.GetRolloutRequest;
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -87,9 +85,7 @@ public final class FinalizeCommand extends RemoteCommand {
                 .filter(id -> !id.isEmpty())
                 .findFirst()
                 .orElse(name);
-        return client.call(
-                OperatorGrpc.getGetRolloutMethod(),
-                GetRolloutRequest.newBuilder().setRollout(reference).build());
+        return client.rollout(reference);
     }
 
     /** Returns {@code DONE} if the operator confirms, otherwise the command's exit code. */

@@ -11,7 +11,6 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.Json;
 import dev.rota.cli.view.rollout.LogView;
 import dev.rota.contract.RefusalCode;
-import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.GetRunRequest;
 import dev.rota.wire.operator.v1.LogChunk;
 import dev.rota.wire.operator.v1.OperatorGrpc;
@@ -62,9 +61,7 @@ public final class LogsCommand extends RemoteCommand {
 
     private ReadLogsRequest.Builder subject(OperatorClient client) {
         try {
-            Rollout rollout = client.call(
-                    OperatorGrpc.getGetRolloutMethod(),
-                    GetRolloutRequest.newBuilder().setRollout(name).build());
+            Rollout rollout = client.rollout(name);
             return ReadLogsRequest.newBuilder().setRollout(rollout.getId());
         } catch (CommandFailure noRollout) {
             if (!RefusalCode.NO_ROLLOUT.matches(noRollout.rotaCode())) {

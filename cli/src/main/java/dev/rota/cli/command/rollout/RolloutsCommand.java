@@ -95,7 +95,8 @@ public final class RolloutsCommand extends CommandGroup {
                 names = "--html",
                 paramLabel = "FILE",
                 description = "Write a self-contained page with the timeline to this file, replacing it.")
-        @Nullable Path html;
+        @Nullable
+        Path html;
 
         @Override
         public void validate() {
@@ -160,9 +161,7 @@ public final class RolloutsCommand extends CommandGroup {
         }
 
         final Rollout rollout(OperatorClient client) {
-            return client.call(
-                    OperatorGrpc.getGetRolloutMethod(),
-                    GetRolloutRequest.newBuilder().setRollout(name).build());
+            return client.rollout(name);
         }
     }
 }

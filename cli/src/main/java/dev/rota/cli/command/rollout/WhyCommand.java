@@ -7,7 +7,6 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.rollout.ExplanationView;
 import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
-import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Rollout;
 import picocli.CommandLine.Command;
@@ -46,11 +45,7 @@ public final class WhyCommand extends RemoteCommand {
             return Rollout.getDefaultInstance();
         }
         try {
-            return client.call(
-                    OperatorGrpc.getGetRolloutMethod(),
-                    GetRolloutRequest.newBuilder()
-                            .setRollout(explanation.getSubject())
-                            .build());
+            return client.rollout(explanation.getSubject());
         } catch (CommandFailure notOne) {
             return Rollout.getDefaultInstance();
         }

@@ -18,7 +18,6 @@ import dev.rota.cli.view.rollout.RolloutView;
 import dev.rota.wire.operator.v1.Barred;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.Hold;
-import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
 import java.util.Optional;
@@ -82,9 +81,7 @@ public final class RolloutWatch extends Watch<Rollout> {
             return last;
         }
         try {
-            Rollout advised = client.call(
-                    OperatorGrpc.getGetRolloutMethod(),
-                    GetRolloutRequest.newBuilder().setRollout(last.getId()).build());
+            Rollout advised = client.rollout(last.getId());
             return advised.getRevision() == last.getRevision() && advised.hasHold() ? advised : last;
         } catch (CommandFailure unreachable) {
             return last;

@@ -4,6 +4,7 @@ import dev.rota.contract.Version;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;
+import org.immutables.value.Value;
 
 /**
  * Evidence from production against a hop. It applies to every cluster of the product.
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
  * @param nodes the nodes that failed, each with its smoke test, or "" if it did not start or was unhealthy
  * @param waivedFor the upgrades whose rollback may still keep the data
  */
+@Value.Builder
 public record HopFailure(
         Key hop,
         Kind kind,
@@ -19,7 +21,8 @@ public record HopFailure(
         String rollout,
         SortedMap<String, String> nodes,
         String cause,
-        List<String> waivedFor) {
+        List<String> waivedFor)
+        implements WithHopFailure {
     /** A hop upwards. Another build of the new release is another hop. */
     public record Key(String product, Version from, Version to, String artifactSha256) {}
 
@@ -43,13 +46,7 @@ public record HopFailure(
     }
 
     public HopFailure waived(String upgrade) {
-        return new HopFailure(
-                hop,
-                kind,
-                cluster,
-                rollout,
-                nodes,
-                cause,
+        return withWaivedFor(
                 Stream.concat(waivedFor.stream(), Stream.of(upgrade)).distinct().toList());
     }
 

@@ -4,6 +4,7 @@ import dev.rota.contract.Version;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.immutables.value.Value;
 
 /**
  * A node's expected state, recorded when a rollout ends, its cluster is first observed, or an operator accepts drift.
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param drift the differences from this record at the last observation; empty if there are none
  * @param driftSince when the drift was first seen; present if there is any
  */
+@Value.Builder
 public record RecordedNode(
         Version version,
         String artifactSha256,
@@ -25,7 +27,8 @@ public record RecordedNode(
         String by,
         String reason,
         List<String> drift,
-        Optional<Instant> driftSince) {
+        Optional<Instant> driftSince)
+        implements WithRecordedNode {
     public RecordedNode {
         members = List.copyOf(members);
         drift = List.copyOf(drift);
@@ -43,21 +46,8 @@ public record RecordedNode(
         this(version, artifactSha256, recipeDigest, members, at, by, reason, List.of(), Optional.empty());
     }
 
-    public RecordedNode withMembers(List<String> listed) {
-        return new RecordedNode(version, artifactSha256, recipeDigest, listed, at, by, reason, drift, driftSince);
-    }
-
     /** Returns a copy with the current drift. The time of the first difference is kept. */
     public RecordedNode drifting(List<String> now, Instant seen) {
-        return new RecordedNode(
-                version,
-                artifactSha256,
-                recipeDigest,
-                members,
-                at,
-                by,
-                reason,
-                now,
-                now.isEmpty() ? Optional.empty() : driftSince.or(() -> Optional.of(seen)));
+        return withDrift(now).withDriftSince(now.isEmpty() ? Optional.empty() : driftSince.or(() -> Optional.of(seen)));
     }
 }

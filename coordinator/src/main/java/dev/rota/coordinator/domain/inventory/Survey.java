@@ -36,27 +36,6 @@ public record Survey(
         rollbackVersions = List.copyOf(rollbackVersions);
     }
 
-    /** The survey of an agent that does not report its backups. */
-    public Survey(
-            Map<String, String> facts,
-            List<String> warnings,
-            String error,
-            String rollbackObstacle,
-            List<Version> rollbackVersions,
-            Optional<Version> installed) {
-        this(
-                facts,
-                warnings,
-                error,
-                rollbackObstacle,
-                rollbackVersions,
-                installed,
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of());
-    }
-
     /** Whether a backup is proven to be gone from the node's disk. */
     public boolean lacksBackup(String hop, String sha256) {
         return backups.filter(found -> found.lacks(hop, sha256)).isPresent();

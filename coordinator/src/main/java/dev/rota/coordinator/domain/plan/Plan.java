@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -66,6 +67,20 @@ public record Plan(
         Instant createdAt,
         String createdBy)
         implements WithPlan {
+    /** The phases of a turn that change a node's state. */
+    public static final Set<Phase> TURN_PHASES = Collections.unmodifiableSet(EnumSet.of(
+            Phase.DRAIN,
+            Phase.LEAVE,
+            Phase.STOP,
+            Phase.INSTALL,
+            Phase.MIGRATE,
+            Phase.RESTORE,
+            Phase.RELOAD,
+            Phase.START,
+            Phase.JOIN,
+            Phase.VERIFY,
+            Phase.UNDRAIN));
+
     public Plan {
         if (hops.isEmpty() || hops.get(0).firstBatch() != 0) {
             throw new IllegalArgumentException("a plan needs a hop that starts at the first batch");
@@ -263,6 +278,11 @@ public record Plan(
             lanes = KeyedList.copyOf(lanes, Lane::node);
         }
 
+        /** The steps of all lanes. */
+        public Stream<PlannedStep> steps() {
+            return lanes.stream().flatMap(lane -> lane.steps().stream());
+        }
+
         /** Whether any node has a step of that phase. */
         public boolean has(Phase phase) {
             for (Lane lane : lanes) {
@@ -277,9 +297,7 @@ public record Plan(
 
         /** Whether it watches nodes that have returned to service. */
         public boolean watches() {
-            return lanes.stream()
-                    .flatMap(lane -> lane.steps().stream())
-                    .anyMatch(step -> step.check() == HealthCheck.WATCH);
+            return steps().anyMatch(step -> step.check() == HealthCheck.WATCH);
         }
 
         /** Whether all its steps are compensations. */
@@ -304,6 +322,10 @@ public record Plan(
     public record Lane(String node, List<PlannedStep> steps) {
         public Lane {
             steps = List.copyOf(steps);
+        }
+
+        public boolean has(Phase phase) {
+            return steps.stream().anyMatch(step -> step.phase() == phase);
         }
     }
 
@@ -499,7 +521,7 @@ public record Plan(
     public SortedSet<String> nodesWith(Phase phase) {
         return batches.stream()
                 .flatMap(batch -> batch.lanes().stream())
-                .filter(lane -> lane.steps().stream().anyMatch(step -> step.phase() == phase))
+                .filter(lane -> lane.has(phase))
                 .map(Lane::node)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -19,4 +19,14 @@ public interface JournalFiles {
 
     /** Deletes a closed file if it exists. */
     void delete(String name) throws IOException;
+
+    /** Replaces a file's content atomically, by way of a temporary file. */
+    default void replace(String name, String temporary, byte[] content) throws IOException {
+        delete(temporary);
+        try (LogFile file = open(temporary)) {
+            file.write(content, 0);
+            file.sync();
+        }
+        rename(temporary, name);
+    }
 }

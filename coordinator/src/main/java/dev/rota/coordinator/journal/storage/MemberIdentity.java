@@ -4,7 +4,6 @@ import dev.rota.coordinator.port.JournalException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.zip.CRC32C;
 
 /**
  * The name, incarnation and initial roster of a journal directory's owner. A changed name or a lost directory makes a
@@ -65,20 +64,15 @@ public record MemberIdentity(String name, String incarnation, Roster roster) {
         out.putInt(nameBytes.length).put(nameBytes);
         out.putInt(incarnationBytes.length).put(incarnationBytes);
         out.putInt(rosterBytes.length).put(rosterBytes);
-        out.putInt(MAGIC.length, checksum(out.array()));
-        files.delete(NEW);
-        try (LogFile file = files.open(NEW)) {
-            file.write(out.array(), 0);
-            file.sync();
-        }
-        files.rename(NEW, FILE);
+        out.putInt(MAGIC.length, Snapshot.checksum(out.array()));
+        files.replace(FILE, NEW, out.array());
     }
 
     private static MemberIdentity parse(byte[] bytes, String from) throws IOException {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         boolean whole =
                 bytes.length > MAGIC.length + 4 && in.slice(0, MAGIC.length).equals(ByteBuffer.wrap(MAGIC));
-        if (!whole || in.getInt(MAGIC.length) != checksum(bytes)) {
+        if (!whole || in.getInt(MAGIC.length) != Snapshot.checksum(bytes)) {
             throw new DamagedJournalException(from + ": cannot read which coordinator owns this journal");
         }
         in.position(MAGIC.length + 4);
@@ -86,11 +80,5 @@ public record MemberIdentity(String name, String incarnation, Roster roster) {
                 new String(Snapshot.part(in), StandardCharsets.UTF_8),
                 new String(Snapshot.part(in), StandardCharsets.UTF_8),
                 Roster.parse(ByteBuffer.wrap(Snapshot.part(in))));
-    }
-
-    private static int checksum(byte[] bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, MAGIC.length + 4, bytes.length - MAGIC.length - 4);
-        return (int) crc.getValue();
     }
 }

@@ -68,15 +68,11 @@ public record Snapshot(long index, long term, Roster roster, byte[] state) {
 
     /** Replaces the stored snapshot atomically and durably. */
     void store(JournalFiles files) throws IOException {
-        files.delete(NEW);
-        try (LogFile file = files.open(NEW)) {
-            file.write(toBytes(), 0);
-            file.sync();
-        }
-        files.rename(NEW, FILE);
+        files.replace(FILE, NEW, toBytes());
     }
 
-    private static int checksum(byte[] bytes) {
+    /** Of all that follows the eight bytes of a file's magic number and the checksum itself. */
+    static int checksum(byte[] bytes) {
         CRC32C crc = new CRC32C();
         crc.update(bytes, MAGIC.length + 4, bytes.length - MAGIC.length - 4);
         return (int) crc.getValue();

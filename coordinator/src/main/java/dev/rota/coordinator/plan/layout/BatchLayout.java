@@ -226,7 +226,7 @@ public final class BatchLayout {
         boolean done = batches.stream()
                 .flatMap(b -> b.lanes().stream())
                 .filter(l -> !l.node().equals(node))
-                .anyMatch(l -> l.steps().stream().anyMatch(s -> s.phase() == Phase.MIGRATE));
+                .anyMatch(l -> l.has(Phase.MIGRATE));
         PhaseSpec spec = recipe.phases().get(Phase.MIGRATE);
         return spec != null && !scope.migrated().contains(node) && (!spec.once() || !done);
     }

@@ -118,8 +118,8 @@ public final class EarlyReturn {
     private boolean precedesUndrain(int index, Lane lane) {
         Optional<Lane> following =
                 batches.stream().skip(index + 1L).findFirst().flatMap(batch -> batch.lane(lane.node()));
-        return has(lane, Phase.UNDRAIN)
-                || following.filter(next -> has(next, Phase.UNDRAIN)).isPresent();
+        return lane.has(Phase.UNDRAIN)
+                || following.filter(next -> next.has(Phase.UNDRAIN)).isPresent();
     }
 
     private PlannedStep shortened(PlannedStep step, HealthCheck check) {
@@ -161,14 +161,10 @@ public final class EarlyReturn {
     private static List<String> nodes(List<Batch> some, Phase phase) {
         return some.stream()
                 .flatMap(batch -> batch.lanes().stream())
-                .filter(lane -> has(lane, phase))
+                .filter(lane -> lane.has(phase))
                 .map(Lane::node)
                 .distinct()
                 .toList();
-    }
-
-    private static boolean has(Lane lane, Phase phase) {
-        return lane.steps().stream().anyMatch(step -> step.phase() == phase);
     }
 
     /** The first such batch after the stop, or -1. */

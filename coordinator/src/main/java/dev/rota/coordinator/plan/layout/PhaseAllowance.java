@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.layout;
 
+import com.google.common.collect.Comparators;
 import dev.rota.contract.Phase;
 import dev.rota.contract.PhaseSpec;
 import dev.rota.contract.Recipe;
@@ -41,10 +42,9 @@ public final class PhaseAllowance {
         PhaseAllowance a = new PhaseAllowance(plan, recipe, longest);
         SortedMap<Phase, Duration> all = new TreeMap<>();
         plan.batches().stream()
-                .flatMap(b -> b.lanes().stream())
-                .flatMap(l -> l.steps().stream())
+                .flatMap(Plan.Batch::steps)
                 .distinct()
-                .forEach(step -> all.merge(step.phase(), a.of(step), PhaseAllowance::longer));
+                .forEach(step -> all.merge(step.phase(), a.of(step), Comparators::max));
         return Collections.unmodifiableSortedMap(all);
     }
 
@@ -67,7 +67,7 @@ public final class PhaseAllowance {
                         .flatMap(PhaseSpec::estimate)
                         .map(e -> e.multipliedBy(MARGIN_OF_RECIPES).plus(copying(step))))
                 .orElse(step.within());
-        return shorter(most, step.within());
+        return Comparators.min(most, step.within());
     }
 
     /** A recipe's estimate cannot know how much data a Compose service has. The survey has measured that. */
@@ -83,14 +83,7 @@ public final class PhaseAllowance {
     /** The gate's fixed waits plus the time to become healthy. If that time is unknown, it is assumed to equal the fixed waits. */
     private Duration gates() {
         Duration waits = plan.gate().initial().plus(plan.gate().stable());
-        return waits.plus(shorter(longest.settling().orElse(waits), plan.gate().retry()));
-    }
-
-    private static Duration longer(Duration a, Duration b) {
-        return a.compareTo(b) >= 0 ? a : b;
-    }
-
-    private static Duration shorter(Duration a, Duration b) {
-        return a.compareTo(b) <= 0 ? a : b;
+        return waits.plus(
+                Comparators.min(longest.settling().orElse(waits), plan.gate().retry()));
     }
 }

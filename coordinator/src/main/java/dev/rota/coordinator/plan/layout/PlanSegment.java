@@ -13,7 +13,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * The batches between two safe points, which the calendar admits as a unit. Announcements and backups belong to the
@@ -35,19 +34,6 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
     private static final Set<Phase> ALONE = EnumSet.of(Phase.LEAVE, Phase.JOIN);
 
     private static final Set<Phase> GOES_OUT = EnumSet.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP, Phase.RELOAD);
-    /** Phases that a rollback has to revert. */
-    private static final Set<Phase> UNDONE_PHASES = EnumSet.of(
-            Phase.DRAIN,
-            Phase.LEAVE,
-            Phase.STOP,
-            Phase.INSTALL,
-            Phase.MIGRATE,
-            Phase.RESTORE,
-            Phase.RELOAD,
-            Phase.START,
-            Phase.JOIN,
-            Phase.VERIFY,
-            Phase.UNDRAIN);
 
     /** All segments of a plan, in order. */
     public static List<PlanSegment> of(Plan plan) {
@@ -90,7 +76,7 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
 
     /** Whether the batch only announces and backs up. Such a batch precedes a turn and takes nothing out of service. */
     public static boolean leads(Plan plan, int batch) {
-        return steps(plan.batches().get(batch)).allMatch(PlanSegment::leads);
+        return plan.batches().get(batch).steps().allMatch(PlanSegment::leads);
     }
 
     /** Whether the step announces, backs up or runs the command before a turn. */
@@ -114,25 +100,21 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
     }
 
     private static boolean touches(Batch b) {
-        return !settles(b) && steps(b).anyMatch(s -> !AHEAD.contains(s.phase()));
+        return !settles(b) && b.steps().anyMatch(s -> !AHEAD.contains(s.phase()));
     }
 
     /** Whether the batch has only compensations, cleanup steps and copies. */
     private static boolean settles(Batch b) {
-        return steps(b).allMatch(s -> s.undo() || s.phase() == Phase.CLEANUP || s.phase() == Phase.COPY);
+        return b.steps().allMatch(s -> s.undo() || s.phase() == Phase.CLEANUP || s.phase() == Phase.COPY);
     }
 
     private static boolean isUndone(PlannedStep s) {
-        return UNDONE_PHASES.contains(s.phase()) && !s.undo();
-    }
-
-    private static Stream<PlannedStep> steps(Batch b) {
-        return b.lanes().stream().flatMap(l -> l.steps().stream());
+        return Plan.TURN_PHASES.contains(s.phase()) && !s.undo();
     }
 
     /** The longest lane, plus the waits for serialized phases and the stability period before each node leaves service. */
     private static Duration takes(Plan plan, Batch b, Predicate<PlannedStep> counts) {
-        boolean goesOut = steps(b).anyMatch(s -> GOES_OUT.contains(s.phase()) && !s.undo());
+        boolean goesOut = b.steps().anyMatch(s -> GOES_OUT.contains(s.phase()) && !s.undo());
         Duration well = goesOut ? plan.monitoringPolicy().betweenStable() : Duration.ZERO;
         Duration longest = longest(plan, b, counts);
         Duration alone = longest(plan, b, counts.and(s -> ALONE.contains(s.phase())));

@@ -28,20 +28,6 @@ public final class TurnCommandLayout {
     /** A node has a turn in a hop if it has one of these phases. */
     private static final Set<Phase> CHANGES = EnumSet.of(Phase.STOP, Phase.INSTALL, Phase.RELOAD, Phase.START);
 
-    /** The turn reaches from the first to the last of these. */
-    private static final Set<Phase> TURN = EnumSet.of(
-            Phase.DRAIN,
-            Phase.LEAVE,
-            Phase.STOP,
-            Phase.INSTALL,
-            Phase.MIGRATE,
-            Phase.RESTORE,
-            Phase.RELOAD,
-            Phase.START,
-            Phase.JOIN,
-            Phase.VERIFY,
-            Phase.UNDRAIN);
-
     /** The first of these ends the time in which a stopped node has its release and data of before. */
     private static final Set<Phase> AFTER_STOP = EnumSet.of(Phase.INSTALL, Phase.MIGRATE, Phase.RESTORE, Phase.START);
 
@@ -91,7 +77,7 @@ public final class TurnCommandLayout {
     private void addToTurn(PlannedHop hop, String node) {
         List<List<PlannedStep>> turn = lanes.subList(hop.firstBatch(), plan.endOf(hop)).stream()
                 .flatMap(batch -> Stream.ofNullable(batch.get(node)))
-                .filter(lane -> indexOf(lane, TURN) >= 0)
+                .filter(lane -> indexOf(lane, Plan.TURN_PHASES) >= 0)
                 .toList();
         if (turn.stream().allMatch(lane -> indexOf(lane, CHANGES) < 0)) {
             return;
@@ -110,7 +96,7 @@ public final class TurnCommandLayout {
     /** The node's lane in the batch that backs up all nodes while they serve. A command that fails there has stopped none of them. */
     private Optional<List<PlannedStep>> backupOfFullStop(PlannedHop hop, String node) {
         return lanes.subList(hop.firstBatch(), plan.endOf(hop)).stream()
-                .takeWhile(batch -> batch.values().stream().allMatch(lane -> indexOf(lane, TURN) < 0))
+                .takeWhile(batch -> batch.values().stream().allMatch(lane -> indexOf(lane, Plan.TURN_PHASES) < 0))
                 .flatMap(batch -> Stream.ofNullable(batch.get(node)))
                 .filter(lane -> hop.mode() == Mode.FULL_STOP && indexOf(lane, Set.of(Phase.BACKUP)) >= 0)
                 .findFirst();

@@ -77,10 +77,7 @@ public final class ReloadRollbackPlanner {
                             : notes.get(0).sentence());
         }
         // Plans of earlier releases do not say this themselves.
-        boolean fetches = plan.batches().stream()
-                .flatMap(b -> b.lanes().stream())
-                .flatMap(l -> l.steps().stream())
-                .anyMatch(s -> s.phase() == Phase.STAGE);
+        boolean fetches = plan.batches().stream().flatMap(Plan.Batch::steps).anyMatch(s -> s.phase() == Phase.STAGE);
         boolean sent = plan.reload().flatMap(Reload::artifact).isPresent();
         return fetches && !sent
                 ? Optional.of("the previous files were not kept, because they were replaced before the rollout started")

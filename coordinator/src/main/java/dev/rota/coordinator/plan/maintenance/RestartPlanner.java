@@ -278,9 +278,7 @@ public final class RestartPlanner {
             return List.of();
         }
         int first = 0;
-        while (batches.get(first).lanes().stream()
-                .flatMap(l -> l.steps().stream())
-                .noneMatch(s -> OUT.contains(s.phase()))) {
+        while (batches.get(first).steps().noneMatch(s -> OUT.contains(s.phase()))) {
             first++;
         }
         return List.of(new ManualStep(

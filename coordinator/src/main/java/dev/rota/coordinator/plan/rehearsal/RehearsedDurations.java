@@ -1,5 +1,6 @@
 package dev.rota.coordinator.plan.rehearsal;
 
+import com.google.common.collect.Comparators;
 import dev.rota.contract.Phase;
 import dev.rota.contract.Text;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -44,7 +45,7 @@ public final class RehearsedDurations {
             for (Map.Entry<Phase, Duration> time :
                     measured(rehearsals, plan, hop).entrySet()) {
                 Phase phase = time.getKey();
-                Duration estimate = longer(time.getValue(), floor(phase, history));
+                Duration estimate = Comparators.max(time.getValue(), floor(phase, history));
                 int end = phase.runsSql() ? RehearsalScope.firstStart(plan, hop) : plan.endOf(hop);
                 for (int i = hop.firstBatch(); i < end; i++) {
                     batches.set(i, estimated(batches.get(i), phase, estimate));
@@ -79,10 +80,11 @@ public final class RehearsedDurations {
             unrehearsed.forEach((phase, usual) -> {
                 Duration time = times.get(phase);
                 if (time != null) {
-                    Duration most = longer(time.multipliedBy(MARGIN), phase.runsSql() ? usual : floor(phase, history));
-                    all.merge(phase, shorter(most, timeout(plan, hop, phase)), RehearsedDurations::longer);
+                    Duration most =
+                            Comparators.max(time.multipliedBy(MARGIN), phase.runsSql() ? usual : floor(phase, history));
+                    all.merge(phase, Comparators.min(most, timeout(plan, hop, phase)), Comparators::max);
                 } else if (plan.first(hop, phase).isPresent()) {
-                    all.merge(phase, usual, RehearsedDurations::longer);
+                    all.merge(phase, usual, Comparators::max);
                 }
             });
         }
@@ -98,7 +100,8 @@ public final class RehearsedDurations {
                     measured(rehearsals, plan, hop).entrySet()) {
                 Duration allowance = reserved.get(time.getKey());
                 if (allowance != null
-                        && allowance.compareTo(shorter(time.getValue(), timeout(plan, hop, time.getKey()))) < 0) {
+                        && allowance.compareTo(Comparators.min(time.getValue(), timeout(plan, hop, time.getKey())))
+                                < 0) {
                     return Optional.of(took(hop, time) + ", and the plan reserves only " + Text.duration(allowance)
                             + " of the window for it");
                 }
@@ -155,19 +158,12 @@ public final class RehearsedDurations {
     }
 
     private static Duration timeout(Plan plan, PlannedHop hop, Phase phase) {
-        return plan.batches().get(plan.first(hop, phase).orElseThrow()).lanes().stream()
-                .flatMap(lane -> lane.steps().stream())
+        return plan.batches()
+                .get(plan.first(hop, phase).orElseThrow())
+                .steps()
                 .filter(step -> step.phase() == phase)
                 .map(PlannedStep::within)
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static Duration longer(Duration a, Duration b) {
-        return a.compareTo(b) >= 0 ? a : b;
-    }
-
-    private static Duration shorter(Duration a, Duration b) {
-        return a.compareTo(b) <= 0 ? a : b;
     }
 }

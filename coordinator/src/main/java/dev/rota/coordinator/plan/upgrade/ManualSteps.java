@@ -108,9 +108,7 @@ public final class ManualSteps {
 
     private static int first(List<Plan.Batch> batches, Predicate<Phase> wanted) {
         for (int i = 0; i < batches.size(); i++) {
-            if (batches.get(i).lanes().stream()
-                    .flatMap(l -> l.steps().stream())
-                    .anyMatch(s -> wanted.test(s.phase()))) {
+            if (batches.get(i).steps().anyMatch(s -> wanted.test(s.phase()))) {
                 return i;
             }
         }
@@ -121,9 +119,7 @@ public final class ManualSteps {
     private static int onceStopped(List<Plan.Batch> batches) {
         int after = 0;
         for (int i = 0; i < batches.size(); i++) {
-            boolean stops = batches.get(i).lanes().stream()
-                    .flatMap(l -> l.steps().stream())
-                    .anyMatch(s -> s.phase() == Phase.STOP || s.phase() == Phase.BACKUP);
+            boolean stops = batches.get(i).steps().anyMatch(s -> s.phase() == Phase.STOP || s.phase() == Phase.BACKUP);
             after = stops ? i + 1 : after;
         }
         return after;

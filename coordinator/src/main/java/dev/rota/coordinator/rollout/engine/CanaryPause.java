@@ -54,7 +54,7 @@ public record CanaryPause(Instant since, List<String> canaries) {
                 .orElse(n + " was not changed")));
         List<String> rest = s.plan().batches().subList(s.batch(), s.plan().endOf(hop(s))).stream()
                 .flatMap(b -> b.lanes().stream())
-                .filter(l -> l.steps().stream().anyMatch(p -> p.phase() == Phase.VERIFY))
+                .filter(l -> l.has(Phase.VERIFY))
                 .map(Plan.Lane::node)
                 .toList();
         if (!rest.isEmpty()) {

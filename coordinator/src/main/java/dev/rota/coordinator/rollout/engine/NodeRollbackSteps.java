@@ -334,8 +334,7 @@ public final class NodeRollbackSteps {
     /** The turn of a node that was stopped at planning has no drain. */
     private Optional<PlannedStep> drainOfOthers() {
         return state.plan().batches().stream()
-                .flatMap(b -> b.lanes().stream())
-                .flatMap(lane -> lane.steps().stream())
+                .flatMap(Plan.Batch::steps)
                 .filter(s -> s.phase() == Phase.DRAIN)
                 .map(PlannedStep::forRollback)
                 .findFirst();

@@ -140,7 +140,7 @@ public final class SkipRules {
                 && !s.hop().from().equals(s.hop().to())
                 && plan.batchesOf(s.hop()).stream()
                         .flatMap(b -> b.lanes().stream())
-                        .filter(lane -> has(lane, Phase.INSTALL))
+                        .filter(lane -> lane.has(Phase.INSTALL))
                         .dropWhile(lane -> !lane.node().equals(node))
                         .anyMatch(lane -> !plan.groupOf(lane.node()).id().role().equals(role));
     }
@@ -151,16 +151,12 @@ public final class SkipRules {
                 .flatMap(b -> b.lanes().stream())
                 .toList();
         List<String> migrating = turns.stream()
-                .filter(lane -> has(lane, Phase.MIGRATE))
+                .filter(lane -> lane.has(Phase.MIGRATE))
                 .map(Plan.Lane::node)
                 .toList();
         return s.plan().operation() instanceof Operation.Upgrade
                 && migrating.equals(List.of(node))
-                && turns.stream().anyMatch(lane -> !lane.node().equals(node) && has(lane, Phase.START));
-    }
-
-    private static boolean has(Plan.Lane lane, Phase phase) {
-        return lane.steps().stream().anyMatch(step -> step.phase() == phase);
+                && turns.stream().anyMatch(lane -> !lane.node().equals(node) && lane.has(Phase.START));
     }
 
     /** A node that was broken before a rollback began may be unable to drain, which must not block its recovery. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
+import com.google.common.collect.Comparators;
 import dev.rota.contract.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
@@ -87,8 +88,8 @@ enum StepGate implements GateStrategy {
             Duration usual = super.longestFailure(plan);
             Duration limit = plan.monitoringPolicy().blockers().isEmpty()
                     ? usual
-                    : longer(usual, plan.monitoringPolicy().blockedLimit());
-            return asksProduct(plan) ? longer(limit, plan.gate().retry()) : limit;
+                    : Comparators.max(usual, plan.monitoringPolicy().blockedLimit());
+            return asksProduct(plan) ? Comparators.max(limit, plan.gate().retry()) : limit;
         }
 
         /** Failures from blockers or {@code ok_to_stop} alone may last longer than problems of the cluster itself. */
@@ -112,7 +113,7 @@ enum StepGate implements GateStrategy {
                     .isPresent();
             boolean objects = problems.stream().anyMatch(p -> p.code() == HoldCode.NOT_OK_TO_STOP);
             Duration limit = objects || plan.monitoringPolicy().blockers().isEmpty()
-                    ? longer(Engine.PERMIT_RETRY, plan.gate().retry())
+                    ? Comparators.max(Engine.PERMIT_RETRY, plan.gate().retry())
                     : plan.monitoringPolicy().blockedLimit();
             return sick || Duration.between(since, e.at()).compareTo(limit) >= 0;
         }
@@ -501,9 +502,5 @@ enum StepGate implements GateStrategy {
         return plan.safeguards().okToStop()
                 || plan.safeguards().neighbours().stream()
                         .anyMatch(n -> n.group().checks().okToStop());
-    }
-
-    private static Duration longer(Duration a, Duration b) {
-        return a.compareTo(b) > 0 ? a : b;
     }
 }

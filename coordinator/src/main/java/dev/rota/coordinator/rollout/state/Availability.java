@@ -1,5 +1,6 @@
 package dev.rota.coordinator.rollout.state;
 
+import com.google.common.collect.Comparators;
 import dev.rota.coordinator.domain.monitoring.ProbeSpan;
 import java.time.Duration;
 
@@ -45,7 +46,7 @@ public record Availability(
                 probes + span.count(),
                 span.ok() ? failed : failed + span.count(),
                 until.down.plus(inside),
-                longer(until.longest, now),
+                Comparators.max(until.longest, now),
                 now,
                 begins ? until.outages + 1 : until.outages,
                 until.unwatched,
@@ -60,14 +61,10 @@ public record Availability(
                 probes,
                 failed,
                 wasDown ? down.plus(gap) : down,
-                longer(longest, now),
+                Comparators.max(longest, now),
                 now,
                 wasDown && outages == 0 ? 1 : outages,
                 missed ? unwatched.plus(gap) : unwatched,
                 missed ? holes + 1 : holes);
-    }
-
-    private static Duration longer(Duration a, Duration b) {
-        return a.compareTo(b) >= 0 ? a : b;
     }
 }

@@ -14,12 +14,10 @@ import dev.rota.coordinator.domain.plan.RestorePolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -72,19 +70,6 @@ public record RolloutState(
         Optional<NodeRollback.Ban> rollbackBan,
         SortedMap<String, CensusBaseline> census)
         implements WithRolloutState {
-    /** Phases that change a node's state. */
-    private static final Set<Phase> EFFECTS = EnumSet.of(
-            Phase.DRAIN,
-            Phase.LEAVE,
-            Phase.STOP,
-            Phase.INSTALL,
-            Phase.MIGRATE,
-            Phase.RESTORE,
-            Phase.RELOAD,
-            Phase.START,
-            Phase.JOIN,
-            Phase.VERIFY,
-            Phase.UNDRAIN);
 
     public RolloutState {
         nodes = ImmutableSorted.copyOf(nodes);
@@ -226,7 +211,7 @@ public record RolloutState(
 
     /** Whether the node may have been changed in this hop. */
     public boolean changed(String node) {
-        return facts.outOfService().contains(node) || EFFECTS.stream().anyMatch(phase -> begun(node, phase));
+        return facts.outOfService().contains(node) || Plan.TURN_PHASES.stream().anyMatch(phase -> begun(node, phase));
     }
 
     /** The ended steps and gates of one node, oldest first. */

@@ -38,8 +38,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Diagnoses problems that need an operator, from the committed state and the latest agent reports. */
@@ -132,7 +130,10 @@ public final class Doctor {
             unfinishedFinalize(cluster.name()).ifPresent(all::add);
             repairs.recipe(cluster)
                     .flatMap(recipe -> VersionDoctor.finding(
-                            cluster, recipe, view(cluster), state.get().releasesOf(cluster.recipe())))
+                            cluster,
+                            recipe,
+                            agents.observations(cluster),
+                            state.get().releasesOf(cluster.recipe())))
                     .ifPresent(all::add);
         }
         // A rollout that waits must not hide a node that should serve and is down.
@@ -147,9 +148,9 @@ public final class Doctor {
         }
         if (active.filter(r -> r.status().waitsSince().isEmpty()).isEmpty()) {
             repairs.recipe(cluster).ifPresent(recipe -> {
-                all.addAll(QuorumDoctor.findings(cluster, recipe, view(cluster)));
+                all.addAll(QuorumDoctor.findings(cluster, recipe, agents.observations(cluster)));
                 if (all.isEmpty()) {
-                    new Topology(cluster, recipe, view(cluster), List.of())
+                    new Topology(cluster, recipe, agents.observations(cluster), List.of())
                             .refusal()
                             .ifPresent(r -> all.add(new Finding(
                                     "",
@@ -175,7 +176,7 @@ public final class Doctor {
 
     /** Nodes whose release does not fit their data, unless a leftover already says so. */
     private List<Finding> data(Inventory.Cluster cluster, DataAdvice advice) {
-        Map<String, NodeObservation> view = view(cluster);
+        Map<String, NodeObservation> view = agents.observations(cluster);
         Set<String> leftOut = state.get().clusterFacts().leftOver(cluster.name()).stream()
                 .filter(c -> Compensation.TAKES_OUT.contains(c.phase()))
                 .map(Compensation::node)
@@ -434,7 +435,7 @@ public final class Doctor {
             return open.stream().map(c -> finding(name, c, noRecipe)).toList();
         }
         Optional<RolloutState> active = state.get().active(name);
-        RepairPlanner.Result plan = repairs.plan(cluster, open, view(cluster), "");
+        RepairPlanner.Result plan = repairs.plan(cluster, open, agents.observations(cluster), "");
         return open.stream()
                 .map(c -> {
                     Optional<String> why = active.map(r -> "wait until rollout " + r.id() + " has ended")
@@ -470,16 +471,5 @@ public final class Doctor {
                 c.rollout(),
                 why.isEmpty(),
                 why.orElse("rota doctor " + cluster + " --fix"));
-    }
-
-    private SortedMap<String, NodeObservation> view(Inventory.Cluster cluster) {
-        SortedMap<String, NodeObservation> view = new TreeMap<>();
-        for (String n : cluster.nodeNames()) {
-            LiveNode live = agents.node(n);
-            if (live.connected()) {
-                live.observation().ifPresent(o -> view.put(n, o));
-            }
-        }
-        return view;
     }
 }

@@ -16,7 +16,6 @@ import dev.rota.coordinator.rollout.turn.ExpectedNode;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
-import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.dispatch.HistoryComparison;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
@@ -78,7 +77,7 @@ public final class DataMonitor implements ClusterObserver.Recorder {
                     .map(n -> new Reported(idle, n.observation().flatMap(NodeObservation::version), n.historyAt()))
                     .toList();
             if (!reports.equals(compared.put(cluster.name(), reports))
-                    && reconcile(cluster, latest(cluster)).changed()) {
+                    && reconcile(cluster, agents.observations(cluster)).changed()) {
                 var unused = observer.survey(cluster).whenComplete((report, failure) -> {
                     if (failure != null) {
                         LOG.error(
@@ -89,15 +88,6 @@ public final class DataMonitor implements ClusterObserver.Recorder {
                 });
             }
         }
-    }
-
-    private Map<String, NodeObservation> latest(Inventory.Cluster cluster) {
-        Map<String, NodeObservation> view = new TreeMap<>();
-        for (String node : cluster.nodeNames()) {
-            LiveNode live = agents.node(node);
-            live.observation().filter(o -> live.connected()).ifPresent(o -> view.put(node, o));
-        }
-        return view;
     }
 
     @Override

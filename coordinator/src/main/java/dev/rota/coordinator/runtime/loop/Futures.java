@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.loop;
 
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /** Helpers for futures that fail with a {@link Refusal}. */
@@ -17,6 +18,15 @@ public final class Futures {
             return work.get();
         } catch (Refusal e) {
             throw new CompletionException(e);
+        }
+    }
+
+    /** The result of a look-up; empty if it is refused. */
+    public static <T> Optional<T> found(Refusable<T> lookup) {
+        try {
+            return Optional.of(lookup.get());
+        } catch (Refusal unknown) {
+            return Optional.empty();
         }
     }
 

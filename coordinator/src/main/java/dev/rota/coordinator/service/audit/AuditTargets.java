@@ -7,7 +7,6 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.Futures;
-import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.security.Names;
@@ -36,9 +35,10 @@ final class AuditTargets {
     /** Resolves the references in a request, so that a denied one has its plan's hash too. */
     AuditEvent.Target ofRequest(Message request) {
         CoordinatorState now = state.get();
-        Optional<RolloutState> rollout = text(request, "rollout").flatMap(ref -> found(() -> state.rollout(ref)));
+        Optional<RolloutState> rollout =
+                text(request, "rollout").flatMap(ref -> Futures.found(() -> state.rollout(ref)));
         Optional<Plan> plan = rollout.map(RolloutState::plan)
-                .or(() -> text(request, "plan_id").flatMap(ref -> found(() -> state.plan(ref))));
+                .or(() -> text(request, "plan_id").flatMap(ref -> Futures.found(() -> state.plan(ref))));
         Optional<Run> run = text(request, "run").flatMap(now.runs()::named);
         Stream<String> named = Stream.concat(
                 texts(request, Set.of("cluster", "clusters"), MAX_DEPTH),
@@ -109,13 +109,5 @@ final class AuditTargets {
                 return value instanceof Message nested && depth > 0 ? texts(nested, names, depth - 1) : Stream.empty();
             });
         });
-    }
-
-    private static <T> Optional<T> found(Futures.Refusable<T> lookup) {
-        try {
-            return Optional.of(lookup.get());
-        } catch (Refusal unknownReference) {
-            return Optional.empty();
-        }
     }
 }

@@ -184,10 +184,10 @@ public final class ClusterRights {
             cluster(subject);
         } else {
             requireKnown(
-                    found(() -> RehearsalLookup.newest(state, subject))
+                    Futures.found(() -> RehearsalLookup.newest(state, subject))
                                     .filter(r -> has(r.cluster()))
                                     .isPresent()
-                            || found(() -> state.plan(subject))
+                            || Futures.found(() -> state.plan(subject))
                                     .filter(this::sees)
                                     .isPresent(),
                     subject);
@@ -196,7 +196,7 @@ public final class ClusterRights {
 
     public void run(String reference) throws Refusal {
         requireKnown(
-                found(() -> state.run(reference))
+                Futures.found(() -> state.run(reference))
                         .filter(run -> sees(run.script()))
                         .isPresent(),
                 reference);
@@ -243,7 +243,7 @@ public final class ClusterRights {
                 || state.get().runs().named(name).isPresent();
         if (inventory.clusterOf(name).isPresent() || inventory.cluster(name).isPresent()) {
             nodeOrCluster(name);
-        } else if (found(() -> state.rollout(name)).isPresent() && !script) {
+        } else if (Futures.found(() -> state.rollout(name)).isPresent() && !script) {
             readRollout(name);
         } else if (!script) {
             readPlan(name);
@@ -327,7 +327,7 @@ public final class ClusterRights {
     }
 
     private Plan visible(String reference, Futures.Refusable<Plan> lookup) throws Refusal {
-        Optional<Plan> plan = found(lookup).filter(this::sees);
+        Optional<Plan> plan = Futures.found(lookup).filter(this::sees);
         requireKnown(plan.isPresent(), reference);
         return plan.orElseThrow();
     }
@@ -379,14 +379,6 @@ public final class ClusterRights {
     private void require(boolean permitted, String otherwise) throws Refusal {
         if (limited() && !permitted) {
             throw denied(operator, otherwise);
-        }
-    }
-
-    private static <T> Optional<T> found(Futures.Refusable<T> lookup) {
-        try {
-            return Optional.of(lookup.get());
-        } catch (Refusal unknown) {
-            return Optional.empty();
         }
     }
 

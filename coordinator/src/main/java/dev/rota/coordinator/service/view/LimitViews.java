@@ -130,8 +130,7 @@ public final class LimitViews {
     private void phases() {
         Set<Phase> planned = EnumSet.noneOf(Phase.class);
         plan.batches().stream()
-                .flatMap(b -> b.lanes().stream())
-                .flatMap(l -> l.steps().stream())
+                .flatMap(Plan.Batch::steps)
                 .filter(Plan.PlannedStep::acts)
                 .filter(s -> planned.add(s.phase()))
                 .forEach(this::phase);

@@ -329,8 +329,7 @@ public final class PlanViews {
     private static boolean stopped(Plan p, PlannedHop hop, ManualStep m) {
         return hop.mode() == Mode.FULL_STOP
                 && p.batches().subList(hop.firstBatch(), m.beforeBatch()).stream()
-                        .flatMap(b -> b.lanes().stream())
-                        .flatMap(l -> l.steps().stream())
+                        .flatMap(Plan.Batch::steps)
                         .anyMatch(s -> s.phase() == Phase.STOP);
     }
 

@@ -42,7 +42,6 @@ import dev.rota.wire.operator.v1.Status;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -163,7 +162,7 @@ public final class StatusViews {
         TreeSet<Version> versions = new TreeSet<>();
         live.forEach(n -> n.observation().flatMap(NodeObservation::version).ifPresent(versions::add));
         ModuleWarnings modules = new ModuleWarnings(state, moduleWatch, c);
-        SortedMap<String, NodeObservation> seen = seen(c);
+        SortedMap<String, NodeObservation> seen = agents.observations(c);
         Cluster.Builder b = Cluster.newBuilder()
                 .setName(c.name())
                 .setRecipe(c.recipe())
@@ -237,7 +236,7 @@ public final class StatusViews {
         NodeList.Builder b = NodeList.newBuilder();
         clusters.forEach(c -> {
             ModuleWarnings modules = new ModuleWarnings(state, moduleWatch, c);
-            SortedMap<String, NodeObservation> seen = seen(c);
+            SortedMap<String, NodeObservation> seen = agents.observations(c);
             c.nodes().forEach(n -> b.addNodes(node(c, n, modules, seen)));
         });
         return b.build();
@@ -322,15 +321,6 @@ public final class StatusViews {
                 : Optional.empty();
     }
 
-    private SortedMap<String, NodeObservation> seen(Inventory.Cluster c) {
-        SortedMap<String, NodeObservation> seen = new TreeMap<>();
-        for (String n : c.nodeNames()) {
-            LiveNode live = agents.node(n);
-            live.observation().filter(o -> live.connected()).ifPresent(o -> seen.put(n, o));
-        }
-        return seen;
-    }
-
     /** During a rollout, a node runs outside the cluster by design, and is drained. */
     private boolean apart(Inventory.Cluster c, String node, SortedMap<String, NodeObservation> seen) {
         return state.get().active(c.name()).isEmpty()
@@ -407,7 +397,7 @@ public final class StatusViews {
                                     .orElse("run 'rota-agent check' on the node"))
                     .build();
         }
-        SortedMap<String, NodeObservation> seen = seen(c);
+        SortedMap<String, NodeObservation> seen = agents.observations(c);
         boolean serving = serving(c, node, seen);
         live.observation().ifPresent(o -> {
             if (!o.unhealthyReason().isEmpty()) {

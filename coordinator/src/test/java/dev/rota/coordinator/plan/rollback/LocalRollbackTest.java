@@ -42,8 +42,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rollbacks to a release that was installed before Rota and is not in the catalogue. */
 class LocalRollbackTest {
-    private static final Survey KEPT =
-            new Survey(FACTS, List.of("2 rooms"), "", "", List.of(Version.parse("23.1.0")), Optional.empty());
+    private static final Survey KEPT = new Survey(
+            FACTS,
+            List.of("2 rooms"),
+            "",
+            "",
+            List.of(Version.parse("23.1.0")),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of());
 
     private static Situation observed(Drive d) {
         Situation s = withNote("");

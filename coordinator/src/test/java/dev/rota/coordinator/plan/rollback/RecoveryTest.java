@@ -264,7 +264,17 @@ class RecoveryTest {
     void anAdoptedReleaseIsPreferredToTheCatalogue() {
         Drive d = upgrade("downgrade", Mode.SOFT).until(r -> r.status().ended());
         Situation s = now("downgrade", d)
-                .surveyed(new Survey(Map.of(), List.of(), "", "", List.of(Version.parse("1.0")), Optional.empty()));
+                .surveyed(new Survey(
+                        Map.of(),
+                        List.of(),
+                        "",
+                        "",
+                        List.of(Version.parse("1.0")),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of()));
 
         assertThat(planned(rollback(s, d, Drive.ID)).hops().get(0).usesLocalRelease())
                 .isTrue();

@@ -28,9 +28,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SurveyPlanTest {
-    private static final Survey FAILED = new Survey(Map.of(), List.of(), "timed out", "", List.of(), Optional.empty());
-    private static final Survey NO_PACKAGES =
-            new Survey(Map.of(), List.of(), "", "the old packages are gone", List.of(), Optional.empty());
+    private static final Survey FAILED = new Survey(
+            Map.of(),
+            List.of(),
+            "timed out",
+            "",
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of());
+    private static final Survey NO_PACKAGES = new Survey(
+            Map.of(),
+            List.of(),
+            "",
+            "the old packages are gone",
+            List.of(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of());
 
     private static Situation shop() {
         return Situation.of("shop", "23.01", "23.04", "n1", "n2", "n3");
@@ -104,7 +123,16 @@ class SurveyPlanTest {
     @Test
     void aRefusalAfterAFailedDiscoveryNamesThatFirst() {
         Survey survey = new Survey(
-                Map.of("unsupported_installation", "no unit"), List.of(), "timed out", "", List.of(), Optional.empty());
+                Map.of("unsupported_installation", "no unit"),
+                List.of(),
+                "timed out",
+                "",
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
 
         assertThat(shop().surveyed("n2", survey).refused().sentence())
                 .isEqualTo("n2: timed out. If that was temporary, plan again. Otherwise: no unit");
@@ -140,7 +168,11 @@ class SurveyPlanTest {
                                 "",
                                 "",
                                 List.of(),
-                                Optional.empty())))
+                                Optional.empty(),
+                                Optional.empty(),
+                                Optional.empty(),
+                                List.of(),
+                                List.of())))
                 .isEmpty();
         assertThat(change(plan, storage("mysql"))).contains("storage was mnesia,mysql and is now mysql on n1");
         assertThat(change(plan, FAILED).orElseThrow()).contains("timed out");
@@ -149,7 +181,17 @@ class SurveyPlanTest {
 
     @Test
     void onlyNodesThatAreStoppedWarn() {
-        Survey rooms = new Survey(Map.of(), List.of("2 rooms"), "", "", List.of(), Optional.empty());
+        Survey rooms = new Survey(
+                Map.of(),
+                List.of("2 rooms"),
+                "",
+                "",
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                List.of());
         assertThat(shop().runs("n1", "23.04").surveyed(rooms).plan().evidence().warnings())
                 .containsExactly(
                         "n2: 2 rooms", "n3: 2 rooms", "the migration to 23.04 has already run, and is not repeated");

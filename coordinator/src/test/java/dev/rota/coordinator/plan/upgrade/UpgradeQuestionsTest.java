@@ -58,7 +58,17 @@ class UpgradeQuestionsTest {
           - {step: 'MariaDB .* no longer supported\\.', above: mariadb}
         """)
                 .note("23.04/upgrade.md", NOTES)
-                .surveyed(new Survey(facts, List.of(), "", "", List.of(), Optional.empty()))
+                .surveyed(new Survey(
+                        facts,
+                        List.of(),
+                        "",
+                        "",
+                        List.of(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        List.of(),
+                        List.of()))
                 .plan();
         assertThat(plan.evidence().manual()).hasSize(asked);
     }

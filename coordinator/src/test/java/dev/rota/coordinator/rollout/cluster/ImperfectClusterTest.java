@@ -174,7 +174,19 @@ class ImperfectClusterTest {
     private static Situation n3Stopped() {
         return Vault.of(3)
                 .stopped("n3")
-                .surveyed("n3", new Survey(Map.of(), List.of(), "", "", List.of(), Version.tryParse("1.0")));
+                .surveyed(
+                        "n3",
+                        new Survey(
+                                Map.of(),
+                                List.of(),
+                                "",
+                                "",
+                                List.of(),
+                                Version.tryParse("1.0"),
+                                Optional.empty(),
+                                Optional.empty(),
+                                List.of(),
+                                List.of()));
     }
 
     @Test
@@ -322,7 +334,19 @@ class ImperfectClusterTest {
                 .control(Control.ABORT);
         Situation stopped = Vault.of(3)
                 .stopped("n1")
-                .surveyed("n1", new Survey(Map.of(), List.of(), "", "", List.of(), Version.tryParse("1.0")));
+                .surveyed(
+                        "n1",
+                        new Survey(
+                                Map.of(),
+                                List.of(),
+                                "",
+                                "",
+                                List.of(),
+                                Version.tryParse("1.0"),
+                                Optional.empty(),
+                                Optional.empty(),
+                                List.of(),
+                                List.of()));
 
         assertThat(PendingCompensations.refusal(d.state(), Vault.of(3).plan())).isPresent();
         assertThat(PendingCompensations.refusal(d.state(), stopped.plan())).isEmpty();
