@@ -56,7 +56,7 @@ final class AuditWiring {
     }
 
     AuditService service(RequestGate gate) {
-        return new AuditService(gate, coordinator.stateReader(), coordinator.members(), recorder);
+        return new AuditService(gate, coordinator.stateReader(), recorder);
     }
 
     ApprovalService approvals(RequestGate gate, PlanService plans) {

@@ -245,7 +245,7 @@ public final class CoordinatorApp implements AutoCloseable {
         return new ConsoleServices(
                 api,
                 audit.approvals(gate, api.plans()),
-                new ReviewService(gate, state, c.members(), reviews, c.clock()),
+                new ReviewService(gate, state, reviews, c.clock()),
                 new RehearsalService(gate, state, c.rehearsals()),
                 sources,
                 audit.service(gate),

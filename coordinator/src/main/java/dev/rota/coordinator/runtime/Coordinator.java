@@ -266,7 +266,6 @@ public final class Coordinator implements AutoCloseable {
                 core.state,
                 core.config,
                 core.proposer,
-                core.members,
                 observation.revisions,
                 observation.agentQueries,
                 observation.rota,
@@ -389,8 +388,8 @@ public final class Coordinator implements AutoCloseable {
             Executor workers) {
         ReleaseFinder finder = new ReleaseFinder(
                 core.state, planning.policies, core.config, observation.agentQueries, sources, workers);
-        ReleaseWatches watches = new ReleaseWatches(
-                core.state, core.config, core.members, core.proposer, finder, planning.policies, core.clock);
+        ReleaseWatches watches =
+                new ReleaseWatches(core.state, core.config, core.proposer, finder, planning.policies, core.clock);
         ReleaseFetcher fetcher = new ReleaseFetcher(
                 core.state,
                 core.config,
@@ -578,7 +577,6 @@ public final class Coordinator implements AutoCloseable {
         return new RehearsalCommands(
                 core.state,
                 core.config,
-                core.members,
                 core.proposer,
                 observation.observer,
                 planning.preconditions,

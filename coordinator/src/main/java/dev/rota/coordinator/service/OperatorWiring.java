@@ -183,7 +183,6 @@ public final class OperatorWiring {
         return new ReleaseSourceService(
                 new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), executor),
                 c.config(),
-                c.members(),
                 releases.watches(),
                 releases.fetcher(),
                 new AvailableReleaseViews(c.stateReader(), c.config(), c.agents(), c.clock()));

@@ -4,7 +4,6 @@ import dev.rota.contract.Recipes;
 import dev.rota.contract.Version;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
-import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.release.ReleaseFetcher;
 import dev.rota.coordinator.runtime.release.ReleaseWatches;
 import dev.rota.coordinator.security.Identity;
@@ -23,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 public final class ReleaseSourceService {
     private final RequestGate gate;
     private final ClusterConfig config;
-    private final CoordinatorMembers members;
     private final ReleaseWatches watches;
     private final ReleaseFetcher fetcher;
     private final AvailableReleaseViews views;
@@ -31,13 +29,11 @@ public final class ReleaseSourceService {
     ReleaseSourceService(
             RequestGate gate,
             ClusterConfig config,
-            CoordinatorMembers members,
             ReleaseWatches watches,
             ReleaseFetcher fetcher,
             AvailableReleaseViews views) {
         this.gate = gate;
         this.config = config;
-        this.members = members;
         this.watches = watches;
         this.fetcher = fetcher;
         this.views = views;

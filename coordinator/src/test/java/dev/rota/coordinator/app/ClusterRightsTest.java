@@ -147,7 +147,6 @@ final class ClusterRightsTest {
                 new ReviewService(
                         gate,
                         c.stateReader(),
-                        c.members(),
                         new ReviewCommands(
                                 c.stateReader(),
                                 c.config(),
@@ -162,7 +161,7 @@ final class ClusterRightsTest {
                         c.startReleases(
                                 published, shop.catalogue(), shop.catalogue()::notes, shop.operations(), Runnable::run),
                         Runnable::run),
-                new AuditService(gate, c.stateReader(), c.members(), recorder),
+                new AuditService(gate, c.stateReader(), recorder),
                 new ConsoleQueries(gate, c.stateReader(), c.config(), shop.catalogue(), c.clock()),
                 new SessionService(gate, c.stateReader(), c.proposer(), c.members(), c.clock()),
                 new IdentityProvider(Optional.empty(), new ProxySettings(Map.of())),

@@ -24,7 +24,6 @@ import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
-import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
@@ -39,7 +38,6 @@ public final class SelfUpgradePlans {
     private final StateReader state;
     private final ClusterConfig config;
     private final Proposer proposer;
-    private final CoordinatorMembers members;
     private final ClusterRecipes revisions;
     private final AgentQueries queries;
     private final RotaObserver observer;
@@ -50,7 +48,6 @@ public final class SelfUpgradePlans {
             StateReader state,
             ClusterConfig config,
             Proposer proposer,
-            CoordinatorMembers members,
             ClusterRecipes revisions,
             AgentQueries queries,
             RotaObserver observer,
@@ -59,7 +56,6 @@ public final class SelfUpgradePlans {
         this.state = state;
         this.config = config;
         this.proposer = proposer;
-        this.members = members;
         this.revisions = revisions;
         this.queries = queries;
         this.observer = observer;

@@ -18,7 +18,6 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
-import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
@@ -40,7 +39,6 @@ public final class RehearsalCommands {
 
     private final StateReader state;
     private final ClusterConfig config;
-    private final CoordinatorMembers members;
     private final Proposer proposer;
     private final ClusterObserver observer;
     private final PlanPreconditions preconditions;
@@ -50,7 +48,6 @@ public final class RehearsalCommands {
     public RehearsalCommands(
             StateReader state,
             ClusterConfig config,
-            CoordinatorMembers members,
             Proposer proposer,
             ClusterObserver observer,
             PlanPreconditions preconditions,
@@ -58,7 +55,6 @@ public final class RehearsalCommands {
             Clock clock) {
         this.state = state;
         this.config = config;
-        this.members = members;
         this.proposer = proposer;
         this.observer = observer;
         this.preconditions = preconditions;

@@ -23,7 +23,6 @@ import dev.rota.coordinator.port.release.ReleaseSources;
 import dev.rota.coordinator.port.release.ReleaseSources.Listing;
 import dev.rota.coordinator.port.release.ReleaseSources.Offer;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
-import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -48,7 +47,6 @@ public final class ReleaseWatches {
 
     private final StateReader state;
     private final ClusterConfig config;
-    private final CoordinatorMembers members;
     private final Proposer proposer;
     private final ReleaseFinder finder;
     private final PolicyConditions conditions;
@@ -57,14 +55,12 @@ public final class ReleaseWatches {
     public ReleaseWatches(
             StateReader state,
             ClusterConfig config,
-            CoordinatorMembers members,
             Proposer proposer,
             ReleaseFinder finder,
             PolicyConditions conditions,
             Clock clock) {
         this.state = state;
         this.config = config;
-        this.members = members;
         this.proposer = proposer;
         this.finder = finder;
         this.conditions = conditions;

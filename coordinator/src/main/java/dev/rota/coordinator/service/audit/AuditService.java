@@ -5,7 +5,6 @@ import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.audit.AuditEvent;
 import dev.rota.coordinator.domain.audit.AuditLog;
 import dev.rota.coordinator.runtime.audit.AuditRecorder;
-import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
@@ -40,13 +39,11 @@ public final class AuditService {
 
     private final RequestGate gate;
     private final StateReader state;
-    private final CoordinatorMembers members;
     private final AuditRecorder recorder;
 
-    public AuditService(RequestGate gate, StateReader state, CoordinatorMembers members, AuditRecorder recorder) {
+    public AuditService(RequestGate gate, StateReader state, AuditRecorder recorder) {
         this.gate = gate;
         this.state = state;
-        this.members = members;
         this.recorder = recorder;
     }
 

@@ -7,7 +7,6 @@ import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.plan.mode.ReviewReading;
 import dev.rota.coordinator.port.Clock;
-import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.review.ReviewCommands;
@@ -31,15 +30,12 @@ public final class ReviewService {
 
     private final RequestGate gate;
     private final StateReader state;
-    private final CoordinatorMembers members;
     private final ReviewCommands reviews;
     private final Clock clock;
 
-    public ReviewService(
-            RequestGate gate, StateReader state, CoordinatorMembers members, ReviewCommands reviews, Clock clock) {
+    public ReviewService(RequestGate gate, StateReader state, ReviewCommands reviews, Clock clock) {
         this.gate = gate;
         this.state = state;
-        this.members = members;
         this.reviews = reviews;
         this.clock = clock;
     }

@@ -84,10 +84,9 @@ final class AuditedShop implements AutoCloseable {
         String name = InProcessServerBuilder.generateName();
         server = InProcessServerBuilder.forName(name)
                 .addService(OperatorServices.operator(api))
-                .addService(OperatorServices.audit(new AuditService(gate, c.stateReader(), c.members(), recorder)))
+                .addService(OperatorServices.audit(new AuditService(gate, c.stateReader(), recorder)))
                 .addService(OperatorServices.approvals(new ApprovalService(gate, approvals, api.plans())))
-                .addService(OperatorServices.reviews(
-                        new ReviewService(gate, c.stateReader(), c.members(), reviews, c.clock())))
+                .addService(OperatorServices.reviews(new ReviewService(gate, c.stateReader(), reviews, c.clock())))
                 .intercept(new AuditInterceptor(trail))
                 .intercept(new AsCaller())
                 .build()

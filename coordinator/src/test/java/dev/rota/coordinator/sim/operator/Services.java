@@ -44,7 +44,7 @@ record Services(
                 api,
                 new ApprovalService(
                         gate, new ApprovalCommands(state, c.config(), c.proposer(), c.clock()), api.plans()),
-                new ReviewService(gate, state, c.members(), reviews, c.clock()),
+                new ReviewService(gate, state, reviews, c.clock()),
                 new RehearsalService(gate, state, c.rehearsals()),
                 new IdentityService(gate, new AccessRecords(state, c.proposer(), c.members()), c.clock()),
                 OperatorWiring.sources(
