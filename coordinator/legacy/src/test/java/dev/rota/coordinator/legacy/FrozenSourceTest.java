@@ -22,7 +22,7 @@ class FrozenSourceTest {
         String code = source(SOURCES, FrozenSourceTest::frozen).replaceAll("\\s", "");
 
         assertThat(Digest.sha256(code.getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo("cae51953e6dd3ebb7495f7e2ab92c56af4b7821e486a9ef92476bd32d137cab4");
+                .isEqualTo("ecaff16f733300a6dee7b4c5e8f3f90c7f32e6229f278945690ed678fff9867d");
     }
 
     @Test

@@ -34,14 +34,6 @@ public final class PlanCodec {
         return b.build();
     }
 
-    public static ArtifactRecord encode(ArtifactRef a) {
-        return ArtifactRecord.newBuilder()
-                .setSha256(a.sha256())
-                .setSizeBytes(a.sizeBytes())
-                .setFileName(a.fileName())
-                .build();
-    }
-
     public static ArtifactRef decode(ArtifactRecord a) {
         return new ArtifactRef(a.getSha256(), a.getSizeBytes(), a.getFileName());
     }

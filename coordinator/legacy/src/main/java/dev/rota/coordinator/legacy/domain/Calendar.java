@@ -1,5 +1,7 @@
 package dev.rota.coordinator.legacy.domain;
 
+import dev.rota.wire.journal.v1.StandstillRecord;
+import dev.rota.wire.journal.v1.WindowRecord;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -7,7 +9,9 @@ import java.util.TreeMap;
 
 /** Frozen copy of {@code domain.Calendar} as of journal format 6. */
 public record Calendar(
-        SortedMap<String, Window> windows, SortedMap<String, Freeze> freezes, Optional<Standstill> standstill) {
+        SortedMap<String, WindowRecord> windows,
+        SortedMap<String, Freeze> freezes,
+        Optional<StandstillRecord> standstill) {
     public static final int MAX_WINDOWS = 200;
     public static final int MAX_FREEZES = 500;
 
@@ -20,7 +24,7 @@ public record Calendar(
         return new Calendar(new TreeMap<>(), new TreeMap<>(), Optional.empty());
     }
 
-    public Calendar withWindows(SortedMap<String, Window> all) {
+    public Calendar withWindows(SortedMap<String, WindowRecord> all) {
         return new Calendar(all, freezes, standstill);
     }
 
@@ -28,7 +32,7 @@ public record Calendar(
         return new Calendar(windows, all, standstill);
     }
 
-    public Calendar with(Optional<Standstill> other) {
+    public Calendar with(Optional<StandstillRecord> other) {
         return new Calendar(windows, freezes, other);
     }
 }

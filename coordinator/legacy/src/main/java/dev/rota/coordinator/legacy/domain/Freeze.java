@@ -1,13 +1,27 @@
 package dev.rota.coordinator.legacy.domain;
 
 import dev.rota.coordinator.legacy.plan.Plan;
+import dev.rota.wire.journal.v1.FreezeRecord;
+import dev.rota.wire.journal.v1.ScopeRecord;
 import java.time.Instant;
+import java.util.List;
 
-/** Frozen copy of {@code domain.Freeze} as of journal format 6. */
-public record Freeze(
-        String name, Instant from, Instant to, Scope scope, String reason, String by, Instant at, Origin origin) {
+/** A stored freeze, with its times. */
+public record Freeze(FreezeRecord stored, Instant from, Instant to, Instant at) {
+    public String name() {
+        return stored.getName();
+    }
+
     public boolean stops(Plan plan) {
-        return scope.covers(plan) && !plan.repair() && (!scope.operations().isEmpty() || !plan.takesSomethingBack());
+        ScopeRecord scope = stored.getScope();
+        boolean inScope = includes(scope.getClustersList(), plan.cluster())
+                && includes(scope.getOperationsList(), plan.operation())
+                && includes(scope.getModesList(), plan.mode().label());
+        return inScope && !plan.repair() && (scope.getOperationsCount() > 0 || !plan.takesSomethingBack());
+    }
+
+    private static boolean includes(List<String> allOrSome, String value) {
+        return allOrSome.isEmpty() || allOrSome.contains(value);
     }
 
     public boolean covers(Instant t) {
@@ -15,6 +29,6 @@ public record Freeze(
     }
 
     public String sentence() {
-        return "freeze " + name + " of " + by + " is in force until " + to + ": " + reason;
+        return "freeze " + name() + " of " + stored.getBy() + " is in force until " + to + ": " + stored.getReason();
     }
 }

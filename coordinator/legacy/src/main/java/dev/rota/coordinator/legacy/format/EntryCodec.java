@@ -21,7 +21,6 @@ import dev.rota.wire.journal.v1.RolloutChangedRecord;
 import dev.rota.wire.journal.v1.RolloutStartedRecord;
 import dev.rota.wire.journal.v1.UndoneByHandRecord;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -46,7 +45,7 @@ public final class EntryCodec {
             }
             case UNDONE_BY_HAND -> {
                 UndoneByHandRecord u = r.getUndoneByHand();
-                yield new Entry.UndoneByHand(request, u.getCluster(), u.getIdsList(), u.getBy(), u.getReason());
+                yield new Entry.UndoneByHand(request, u.getCluster(), u.getIdsList());
             }
             case COORDINATOR_DECLARED ->
                 new Entry.CoordinatorDeclared(
@@ -78,17 +77,7 @@ public final class EntryCodec {
             case WINDOW_ADDED, WINDOW_REMOVED, FREEZE_ADDED, FREEZE_REMOVED, CALENDAR_CHANGED, ALL_HELD, ALL_RELEASED ->
                 CalendarCodec.decode(request, r);
             case RUN_STARTED, RUN_CHANGED -> RunCodec.decode(request, r);
-            case ANNOUNCED ->
-                new Entry.Announced(
-                        request,
-                        r.getAnnounced().getCluster(),
-                        r.getAnnounced().getText(),
-                        Times.instant(r.getAnnounced().getAtUs()),
-                        r.getAnnounced().getSilentInRollout().isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(new Entry.SilentAgent(
-                                        r.getAnnounced().getSilentInRollout(),
-                                        r.getAnnounced().getSilentNode())));
+            case ANNOUNCED -> new Entry.Announced(request, r.getAnnounced().getCluster());
             default -> throw new IllegalArgumentException("journal entry of an unknown kind");
         };
     }

@@ -42,9 +42,8 @@ public final class StateChangeCodec {
                 .values()
                 .forEach(r -> put.addReleases(StateCodec.encode(r)));
         Deltas.diff(before.notes(), after.notes(), b::addRemovedNotes)
-                .forEach((product, notes) -> put.addNotesBuilder()
-                        .setProduct(product)
-                        .addAllNotes(notes.stream().map(CatalogueCodec::encode).toList()));
+                .forEach((product, notes) ->
+                        put.addNotesBuilder().setProduct(product).addAllNotes(notes));
         for (String id :
                 Deltas.ordered(after.planOrder(), Deltas.diff(before.plans(), after.plans(), b::addRemovedPlans))) {
             put.addPlans(Objects.requireNonNull(after.plans().get(id)).stored());

@@ -5,13 +5,13 @@ import dev.rota.coordinator.legacy.codec.CompensationCodec;
 import dev.rota.coordinator.legacy.codec.PlanCodec;
 import dev.rota.coordinator.legacy.codec.RolloutCodec;
 import dev.rota.coordinator.legacy.codec.Times;
-import dev.rota.coordinator.legacy.domain.NoteRef;
 import dev.rota.coordinator.legacy.engine.RolloutState;
 import dev.rota.coordinator.legacy.ledger.ClusterFacts;
 import dev.rota.coordinator.legacy.ledger.CoordinatorState;
 import dev.rota.coordinator.legacy.plan.Plan;
 import dev.rota.coordinator.legacy.plan.Release;
 import dev.rota.coordinator.legacy.script.Runs;
+import dev.rota.wire.journal.v1.NoteRecord;
 import dev.rota.wire.journal.v1.StateRecord;
 import dev.rota.wire.journal.v1.StoredReleaseRecord;
 import dev.rota.wire.journal.v1.WithdrawalRecord;
@@ -27,11 +27,8 @@ public final class StateCodec {
     public static CoordinatorState decode(StateRecord r) {
         SortedMap<String, Release> releases = new TreeMap<>();
         r.getReleasesList().stream().map(StateCodec::decode).forEach(x -> releases.put(x.key(), x));
-        SortedMap<String, List<NoteRef>> notes = new TreeMap<>();
-        r.getNotesList()
-                .forEach(n -> notes.put(
-                        n.getProduct(),
-                        n.getNotesList().stream().map(CatalogueCodec::decode).toList()));
+        SortedMap<String, List<NoteRecord>> notes = new TreeMap<>();
+        r.getNotesList().forEach(n -> notes.put(n.getProduct(), n.getNotesList()));
         List<Plan> all = r.getPlansList().stream().map(PlanCodec::decode).toList();
         if (Integer.compareUnsigned(r.getKeptPlans(), all.size()) > 0) {
             throw new IllegalArgumentException(
@@ -72,7 +69,7 @@ public final class StateCodec {
     }
 
     static StoredReleaseRecord encode(Release r) {
-        StoredReleaseRecord.Builder b = StoredReleaseRecord.newBuilder().setRelease(CatalogueCodec.encode(r));
+        StoredReleaseRecord.Builder b = StoredReleaseRecord.newBuilder().setRelease(r.stored());
         r.withdrawn()
                 .ifPresent(w -> b.setWithdrawn(WithdrawalRecord.newBuilder()
                         .setReason(w.reason())

@@ -1,14 +1,15 @@
 package dev.rota.coordinator.legacy.ledger;
 
+import dev.rota.coordinator.legacy.codec.Times;
 import dev.rota.coordinator.legacy.domain.Admission;
 import dev.rota.coordinator.legacy.domain.Calendar;
 import dev.rota.coordinator.legacy.domain.Freeze;
-import dev.rota.coordinator.legacy.domain.Window;
 import dev.rota.coordinator.legacy.engine.Engine;
 import dev.rota.coordinator.legacy.engine.RolloutState;
 import dev.rota.coordinator.legacy.engine.Transition;
 import dev.rota.coordinator.legacy.ledger.Ledger.Outcome;
 import dev.rota.coordinator.legacy.state.Event;
+import dev.rota.wire.journal.v1.WindowRecord;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,9 +35,14 @@ final class CalendarEntries {
         } else if (entry instanceof Entry.CalendarChanged e) {
             return changed(s, e);
         } else if (entry instanceof Entry.AllHeld e) {
-            Admission held = Admission.closed(Admission.ALL_HELD, e.standstill().sentence(), Optional.empty());
+            Admission held = Admission.closed(
+                    Admission.ALL_HELD,
+                    e.standstill().getBy() + " has stopped everything: "
+                            + e.standstill().getReason(),
+                    Optional.empty());
             CoordinatorState still = s.with(s.calendar().with(Optional.of(e.standstill())));
-            return Ledger.accepted(admitting(still, e.standstill().at(), r -> held), e.requestId(), "all");
+            return Ledger.accepted(
+                    admitting(still, Times.instant(e.standstill().getAtUs()), r -> held), e.requestId(), "all");
         } else {
             Entry.AllReleased e = (Entry.AllReleased) entry;
             return s.calendar().standstill().isEmpty()
@@ -58,19 +64,19 @@ final class CalendarEntries {
     }
 
     private static Outcome added(CoordinatorState s, Entry.WindowAdded e) {
-        SortedMap<String, Window> windows = new TreeMap<>(s.calendar().windows());
-        windows.put(e.window().name(), e.window());
+        SortedMap<String, WindowRecord> windows = new TreeMap<>(s.calendar().windows());
+        windows.put(e.window().getName(), e.window());
         return windows.size() > Calendar.MAX_WINDOWS
                 ? new Outcome.Rejected(
                         "TOO_MANY_WINDOWS", "there are " + Calendar.MAX_WINDOWS + " windows already; remove one first")
                 : Ledger.accepted(
                         s.with(s.calendar().withWindows(windows)),
                         e.requestId(),
-                        e.window().name());
+                        e.window().getName());
     }
 
     private static Outcome removed(CoordinatorState s, Entry.WindowRemoved e) {
-        SortedMap<String, Window> windows = new TreeMap<>(s.calendar().windows());
+        SortedMap<String, WindowRecord> windows = new TreeMap<>(s.calendar().windows());
         if (windows.remove(e.name()) == null) {
             return new Outcome.Rejected(Admission.NO_WINDOW, "there is no window " + e.name());
         }

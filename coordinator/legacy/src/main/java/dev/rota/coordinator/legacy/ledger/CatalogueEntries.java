@@ -2,7 +2,6 @@ package dev.rota.coordinator.legacy.ledger;
 
 import dev.rota.coordinator.legacy.contract.Phase;
 import dev.rota.coordinator.legacy.contract.Version;
-import dev.rota.coordinator.legacy.domain.NoteRef;
 import dev.rota.coordinator.legacy.engine.RolloutState;
 import dev.rota.coordinator.legacy.ledger.Ledger.Outcome;
 import dev.rota.coordinator.legacy.plan.ManualStep;
@@ -10,6 +9,7 @@ import dev.rota.coordinator.legacy.plan.Plan;
 import dev.rota.coordinator.legacy.plan.PlannedHop;
 import dev.rota.coordinator.legacy.plan.Release;
 import dev.rota.coordinator.legacy.state.RolloutStatus;
+import dev.rota.wire.journal.v1.NoteRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,17 +23,12 @@ final class CatalogueEntries {
         Release r = e.release();
         Optional<Release> known = s.release(r.product(), r.version());
         if (known.isPresent()) {
-            boolean same = known.get().artifact().sha256().equals(r.artifact().sha256())
-                    && known.get().soft().equals(r.soft())
-                    && known.get().reason().equals(r.reason())
-                    && known.get().follows().equals(r.follows())
-                    && known.get().released().equals(r.released());
-            return same
+            return known.get().repeatedBy(r)
                     ? new Outcome.Accepted(s, known.get().key())
                     : new Outcome.Rejected(
                             "RELEASE_EXISTS",
                             r.product() + " " + r.version() + " is in the catalogue already and differs, with artifact "
-                                    + known.get().artifact().sha256() + "; a release never changes");
+                                    + known.get().sha256() + "; a release never changes");
         }
         if (s.releases().size() >= CoordinatorState.MAX_RELEASES) {
             return new Outcome.Rejected(
@@ -98,13 +93,12 @@ final class CatalogueEntries {
         }
         SortedMap<String, Release> releases = new TreeMap<>(s.releases());
         releases.remove(r.key());
-        return Ledger.accepted(
-                s.withReleases(releases), e.requestId(), r.artifact().sha256());
+        return Ledger.accepted(s.withReleases(releases), e.requestId(), r.sha256());
     }
 
     static Outcome imported(CoordinatorState s, Entry.NotesImported e) {
-        SortedMap<String, NoteRef> all = byPath(s, e.product());
-        e.notes().forEach(n -> all.put(n.path(), n));
+        SortedMap<String, NoteRecord> all = byPath(s, e.product());
+        e.notes().forEach(n -> all.put(n.getPath(), n));
         Optional<Outcome.Rejected> tooMuch = NoteLimits.exceeded(e.product(), all.values());
         if (tooMuch.isPresent()) {
             return tooMuch.get();
@@ -113,7 +107,7 @@ final class CatalogueEntries {
     }
 
     static Outcome removed(CoordinatorState s, Entry.NotesRemoved e) {
-        SortedMap<String, NoteRef> all = byPath(s, e.product());
+        SortedMap<String, NoteRecord> all = byPath(s, e.product());
         e.paths().forEach(all::remove);
         return Ledger.accepted(with(s, e.product(), all), e.requestId(), e.product());
     }
@@ -183,8 +177,8 @@ final class CatalogueEntries {
         return s.withReleases(releases);
     }
 
-    private static CoordinatorState with(CoordinatorState s, String product, SortedMap<String, NoteRef> all) {
-        SortedMap<String, List<NoteRef>> notes = new TreeMap<>(s.notes());
+    private static CoordinatorState with(CoordinatorState s, String product, SortedMap<String, NoteRecord> all) {
+        SortedMap<String, List<NoteRecord>> notes = new TreeMap<>(s.notes());
         if (all.isEmpty()) {
             notes.remove(product);
         } else {
@@ -193,9 +187,9 @@ final class CatalogueEntries {
         return s.withNotes(notes);
     }
 
-    private static SortedMap<String, NoteRef> byPath(CoordinatorState s, String product) {
-        SortedMap<String, NoteRef> all = new TreeMap<>();
-        s.notes(product).forEach(n -> all.put(n.path(), n));
+    private static SortedMap<String, NoteRecord> byPath(CoordinatorState s, String product) {
+        SortedMap<String, NoteRecord> all = new TreeMap<>();
+        s.notes(product).forEach(n -> all.put(n.getPath(), n));
         return all;
     }
 }

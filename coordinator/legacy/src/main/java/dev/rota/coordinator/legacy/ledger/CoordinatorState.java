@@ -3,12 +3,12 @@ package dev.rota.coordinator.legacy.ledger;
 import dev.rota.coordinator.legacy.contract.Version;
 import dev.rota.coordinator.legacy.domain.Calendar;
 import dev.rota.coordinator.legacy.domain.Inventory;
-import dev.rota.coordinator.legacy.domain.NoteRef;
 import dev.rota.coordinator.legacy.engine.RolloutState;
 import dev.rota.coordinator.legacy.plan.Plan;
 import dev.rota.coordinator.legacy.plan.Release;
 import dev.rota.coordinator.legacy.script.Runs;
 import dev.rota.coordinator.legacy.state.Frozen;
+import dev.rota.wire.journal.v1.NoteRecord;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +27,7 @@ public record CoordinatorState(
         List<String> rolloutOrder,
         SortedMap<String, String> requests,
         List<String> requestOrder,
-        SortedMap<String, List<NoteRef>> notes,
+        SortedMap<String, List<NoteRecord>> notes,
         SortedMap<String, String> coordinators,
         ClusterFacts clusterFacts,
         Calendar calendar,
@@ -97,7 +97,7 @@ public record CoordinatorState(
         });
     }
 
-    CoordinatorState withNotes(SortedMap<String, List<NoteRef>> all) {
+    CoordinatorState withNotes(SortedMap<String, List<NoteRecord>> all) {
         return changed(d -> d.notes = all);
     }
 
@@ -123,7 +123,7 @@ public record CoordinatorState(
         return d.state();
     }
 
-    public List<NoteRef> notes(String product) {
+    public List<NoteRecord> notes(String product) {
         return notes.getOrDefault(product, List.of());
     }
 
@@ -165,7 +165,7 @@ public record CoordinatorState(
         private List<String> rolloutOrder;
         private SortedMap<String, String> requests;
         private List<String> requestOrder;
-        private SortedMap<String, List<NoteRef>> notes;
+        private SortedMap<String, List<NoteRecord>> notes;
         private SortedMap<String, String> coordinators;
         private ClusterFacts clusterFacts;
         private Calendar calendar;

@@ -4,20 +4,19 @@ import dev.rota.coordinator.legacy.contract.Version;
 import dev.rota.coordinator.legacy.domain.Admission;
 import dev.rota.coordinator.legacy.domain.Freeze;
 import dev.rota.coordinator.legacy.domain.Inventory;
-import dev.rota.coordinator.legacy.domain.NoteRef;
 import dev.rota.coordinator.legacy.domain.RecordedNode;
-import dev.rota.coordinator.legacy.domain.Standstill;
-import dev.rota.coordinator.legacy.domain.Window;
 import dev.rota.coordinator.legacy.plan.Known;
 import dev.rota.coordinator.legacy.plan.Plan;
 import dev.rota.coordinator.legacy.plan.Release;
 import dev.rota.coordinator.legacy.script.RunEvent;
 import dev.rota.coordinator.legacy.script.Script;
 import dev.rota.coordinator.legacy.state.Event;
+import dev.rota.wire.journal.v1.NoteRecord;
+import dev.rota.wire.journal.v1.StandstillRecord;
+import dev.rota.wire.journal.v1.WindowRecord;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -35,7 +34,7 @@ public sealed interface Entry {
         }
     }
 
-    record UndoneByHand(String requestId, String cluster, List<String> ids, String by, String reason) implements Entry {
+    record UndoneByHand(String requestId, String cluster, List<String> ids) implements Entry {
         public UndoneByHand {
             ids = List.copyOf(ids);
         }
@@ -48,9 +47,9 @@ public sealed interface Entry {
     record ReleaseWithdrawn(String requestId, String product, Version version, String reason, String by, Instant at)
             implements Entry {}
 
-    record ReleaseRemoved(String requestId, String product, Version version, String by, Instant at) implements Entry {}
+    record ReleaseRemoved(String requestId, String product, Version version) implements Entry {}
 
-    record NotesImported(String requestId, String product, List<NoteRef> notes) implements Entry {
+    record NotesImported(String requestId, String product, List<NoteRecord> notes) implements Entry {
         public NotesImported {
             notes = List.copyOf(notes);
         }
@@ -78,13 +77,13 @@ public sealed interface Entry {
         }
     }
 
-    record WindowAdded(String requestId, Window window) implements Entry {}
+    record WindowAdded(String requestId, WindowRecord window) implements Entry {}
 
-    record WindowRemoved(String requestId, String name, String by, Instant at) implements Entry {}
+    record WindowRemoved(String requestId, String name) implements Entry {}
 
     record FreezeAdded(String requestId, Freeze freeze) implements Entry {}
 
-    record FreezeRemoved(String requestId, String name, String by, Instant at) implements Entry {}
+    record FreezeRemoved(String requestId, String name) implements Entry {}
 
     record CalendarChanged(String requestId, List<Entry> changes) implements Entry {
         public CalendarChanged {
@@ -92,18 +91,15 @@ public sealed interface Entry {
         }
     }
 
-    record AllHeld(String requestId, Standstill standstill) implements Entry {}
+    record AllHeld(String requestId, StandstillRecord standstill) implements Entry {}
 
-    record AllReleased(String requestId, String by, Instant at) implements Entry {}
+    record AllReleased(String requestId) implements Entry {}
 
     record RunStarted(String requestId, Script script, String by, Instant at) implements Entry {}
 
     record RunChanged(String requestId, String runId, long expectedRevision, RunEvent event) implements Entry {}
 
-    record Announced(String requestId, String cluster, String text, Instant at, Optional<SilentAgent> silent)
-            implements Entry {}
-
-    record SilentAgent(String rolloutId, String node) {}
+    record Announced(String requestId, String cluster) implements Entry {}
 
     record RolloutChanged(String requestId, String rolloutId, long expectedRevision, Event event) implements Entry {}
 }

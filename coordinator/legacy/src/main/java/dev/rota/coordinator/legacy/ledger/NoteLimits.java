@@ -1,7 +1,7 @@
 package dev.rota.coordinator.legacy.ledger;
 
-import dev.rota.coordinator.legacy.domain.NoteRef;
 import dev.rota.coordinator.legacy.ledger.Ledger.Outcome;
+import dev.rota.wire.journal.v1.NoteRecord;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -12,14 +12,14 @@ public final class NoteLimits {
 
     private NoteLimits() {}
 
-    public static Optional<Outcome.Rejected> exceeded(String product, Collection<NoteRef> notes) {
+    public static Optional<Outcome.Rejected> exceeded(String product, Collection<NoteRecord> notes) {
         if (notes.size() > CoordinatorState.MAX_NOTES) {
             return Optional.of(new Outcome.Rejected(
                     "TOO_MANY_NOTES",
                     product + " would have " + notes.size() + " notes, at most " + CoordinatorState.MAX_NOTES
                             + " are kept" + ADVICE));
         }
-        long bytes = notes.stream().mapToLong(NoteRef::sizeBytes).sum();
+        long bytes = notes.stream().mapToLong(NoteRecord::getSizeBytes).sum();
         return bytes <= CoordinatorState.MAX_NOTES_BYTES
                 ? Optional.empty()
                 : Optional.of(new Outcome.Rejected(
