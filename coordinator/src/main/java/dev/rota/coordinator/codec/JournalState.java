@@ -189,7 +189,7 @@ public final class JournalState {
                     StateChangeCodec.apply(state, accepted.change()), featureLevel, 0, Optional.of(accepted.state()));
             return new Applied(next, Optional.of(EntryCodec.decode(entry)), Optional.empty());
         }
-        return skipped("it was refused when it was written: " + ((LegacyState.Rejected) decision).reason());
+        return skipped("it was refused when it was written: " + ((LegacyState.Rejected) decision).code());
     }
 
     private JournalState changed(StateChangeRecord change, byte[] bytes) {

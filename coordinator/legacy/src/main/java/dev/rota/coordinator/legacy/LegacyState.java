@@ -23,7 +23,7 @@ public final class LegacyState {
     public record Accepted(LegacyState state, StateChangeRecord change) implements Decision {}
 
     /** An entry without effect. These formats also store refused requests. */
-    public record Rejected(String reason) implements Decision {}
+    public record Rejected(String code) implements Decision {}
 
     /** The state before the first entry. */
     public static LegacyState empty() {
@@ -41,6 +41,6 @@ public final class LegacyState {
         if (outcome instanceof Ledger.Outcome.Accepted a) {
             return new Accepted(new LegacyState(a.state()), StateChangeCodec.diff(state, a.state()));
         }
-        return new Rejected(((Ledger.Outcome.Rejected) outcome).reason());
+        return new Rejected(((Ledger.Outcome.Rejected) outcome).code());
     }
 }

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code codec.CalendarCodec} as of journal format 6. */
 public final class CalendarCodec {
     private CalendarCodec() {}
 

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code codec.CompensationCodec} as of journal format 6. */
 public final class CompensationCodec {
     private CompensationCodec() {}
 

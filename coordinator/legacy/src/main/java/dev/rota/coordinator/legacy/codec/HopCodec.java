@@ -11,7 +11,6 @@ import dev.rota.wire.journal.v1.TakenBackRecord;
 import dev.rota.wire.journal.v1.WayBackRecord;
 import java.util.Optional;
 
-/** Frozen copy of {@code codec.HopCodec} as of journal format 6. */
 public final class HopCodec {
     private HopCodec() {}
 

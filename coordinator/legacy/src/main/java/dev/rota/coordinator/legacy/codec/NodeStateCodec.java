@@ -11,7 +11,6 @@ import dev.rota.wire.journal.v1.WaitingRecord;
 import dev.rota.wire.journal.v1.WorkingRecord;
 import java.util.Optional;
 
-/** Frozen copy of {@code codec.NodeStateCodec} as of journal format 6. */
 public final class NodeStateCodec {
     private NodeStateCodec() {}
 

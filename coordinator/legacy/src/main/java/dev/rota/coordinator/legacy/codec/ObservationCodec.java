@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code codec.ObservationCodec} as of journal format 6. */
 public final class ObservationCodec {
     private ObservationCodec() {}
 

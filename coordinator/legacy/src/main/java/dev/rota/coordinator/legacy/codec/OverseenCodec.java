@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code codec.OverseenCodec} as of journal format 6. */
 public final class OverseenCodec {
     private OverseenCodec() {}
 

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code codec.OversightCodec} as of journal format 6. */
 public final class OversightCodec {
     private OversightCodec() {}
 

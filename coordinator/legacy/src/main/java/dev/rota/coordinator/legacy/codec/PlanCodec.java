@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Frozen copy of {@code codec.PlanCodec} as of journal format 6. */
 public final class PlanCodec {
     private PlanCodec() {}
 

@@ -8,14 +8,12 @@ import dev.rota.wire.journal.v1.PolicyRecord;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Frozen copy of {@code codec.PolicyCodec} as of journal format 6. */
 public final class PolicyCodec {
     private PolicyCodec() {}
 
     public static Policy decode(PolicyRecord r) {
         return new Policy(
                 r.hasFailure() ? decode(r.getFailure()) : FailurePolicy.DEFAULT,
-                r.getMixedLimitMs() == 0 ? Policy.DEFAULT_MIXED_LIMIT : Duration.ofMillis(r.getMixedLimitMs()),
                 r.hasOversight() ? OversightCodec.decode(r.getOversight()) : Oversight.none(),
                 r.getTurns().getPausesBeforeList(),
                 r.hasBinding() ? Optional.of(CalendarCodec.decode(r.getBinding())) : Optional.empty());

@@ -19,7 +19,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Frozen copy of {@code codec.RolloutCodec} as of journal format 6. */
 public final class RolloutCodec {
     private RolloutCodec() {}
 

@@ -13,7 +13,6 @@ import dev.rota.wire.journal.v1.SucceededRecord;
 import dev.rota.wire.journal.v1.UnconfirmedRecord;
 import java.util.Optional;
 
-/** Frozen copy of {@code codec.StatusCodec} as of journal format 6. */
 final class StatusCodec {
     private StatusCodec() {}
 

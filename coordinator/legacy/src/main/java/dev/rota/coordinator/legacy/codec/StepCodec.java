@@ -5,7 +5,6 @@ import dev.rota.coordinator.legacy.domain.StepReport.Outcome;
 import dev.rota.wire.journal.v1.StepReportedRecord;
 import java.util.Arrays;
 
-/** Frozen copy of {@code codec.StepCodec} as of journal format 6. */
 public final class StepCodec {
     private StepCodec() {}
 

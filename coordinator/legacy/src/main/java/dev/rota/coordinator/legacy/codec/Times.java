@@ -3,7 +3,6 @@ package dev.rota.coordinator.legacy.codec;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Frozen copy of {@code codec.Times} as of journal format 6. */
 public final class Times {
     private Times() {}
 

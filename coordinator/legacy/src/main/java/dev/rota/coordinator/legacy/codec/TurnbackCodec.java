@@ -5,7 +5,6 @@ import dev.rota.coordinator.legacy.state.Turnback;
 import dev.rota.wire.journal.v1.SkipRecord;
 import dev.rota.wire.journal.v1.TurnbackRecord;
 
-/** Frozen copy of {@code codec.TurnbackCodec} as of journal format 6. */
 final class TurnbackCodec {
     private TurnbackCodec() {}
 

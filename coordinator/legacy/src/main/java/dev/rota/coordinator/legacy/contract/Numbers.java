@@ -2,7 +2,6 @@ package dev.rota.coordinator.legacy.contract;
 
 import java.util.List;
 
-/** Frozen copy of {@code contract.Numbers} as of journal format 6. */
 final class Numbers {
     private Numbers() {}
 

@@ -3,7 +3,6 @@ package dev.rota.coordinator.legacy.contract;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Frozen copy of {@code contract.Phase} as of journal format 6. */
 public enum Phase {
     STAGE("stage"),
     CHECK("check"),

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Frozen copy of {@code contract.Prerelease} as of journal format 6. */
 public record Prerelease(Stage stage, List<Integer> numbers) implements Comparable<Prerelease> {
     private static final int MAX_NUMBERS = 3;
     static final String FORM = "[A-Za-z]{1,16}(?:[.-]?\\d{1,9}(?:\\.\\d{1,9}){0," + (MAX_NUMBERS - 1) + "})?";

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Frozen copy of {@code contract.Version} as of journal format 6. */
 public record Version(String text, List<Integer> parts, Optional<Prerelease> prerelease)
         implements Comparable<Version> {
     private static final int MAX_PARTS = 6;

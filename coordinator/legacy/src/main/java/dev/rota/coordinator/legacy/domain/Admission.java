@@ -3,7 +3,6 @@ package dev.rota.coordinator.legacy.domain;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Frozen copy of {@code domain.Admission} as of journal format 6. */
 public record Admission(Optional<Instant> until, String code, String sentence, Optional<Instant> next) {
     public static final String OUTSIDE_WINDOW = "OUTSIDE_WINDOW";
     public static final String TOO_SHORT = "TOO_SHORT";

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code domain.Calendar} as of journal format 6. */
 public record Calendar(
         SortedMap<String, WindowRecord> windows,
         SortedMap<String, Freeze> freezes,

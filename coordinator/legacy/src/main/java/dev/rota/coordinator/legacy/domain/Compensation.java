@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Frozen copy of {@code domain.Compensation} as of journal format 6. */
 public record Compensation(String rollout, String node, Phase phase, Instant since) {
     public static final Set<Phase> TAKES_OUT =
             Collections.unmodifiableSet(EnumSet.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP));

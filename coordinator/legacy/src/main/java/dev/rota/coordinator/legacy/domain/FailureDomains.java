@@ -9,7 +9,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Frozen copy of {@code domain.FailureDomains} as of journal format 6. */
 public final class FailureDomains {
     private final SortedMap<String, String> domains;
 

@@ -2,7 +2,6 @@ package dev.rota.coordinator.legacy.domain;
 
 import java.time.Duration;
 
-/** Frozen copy of {@code domain.Lengths} as of journal format 6. */
 public final class Lengths {
     private Lengths() {}
 

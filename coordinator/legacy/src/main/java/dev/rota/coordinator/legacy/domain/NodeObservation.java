@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Frozen copy of {@code domain.NodeObservation} as of journal format 6. */
 public record NodeObservation(
         String node,
         Optional<Version> version,

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code domain.RecordedNode} as of journal format 6. */
 public record RecordedNode(
         Version version,
         String artifactSha256,

@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code domain.StepReport} as of journal format 6. */
 public record StepReport(
         Outcome outcome,
         String code,

@@ -28,7 +28,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Frozen copy of {@code rollout.Admitting} as of journal format 6. */
 final class Admitting {
     private static final Set<String> STOPS_ALL =
             Set.of(Admission.FROZEN, Admission.ALL_HELD, Admission.STALE_PLAN, Admission.WINDOW_CLOSED);

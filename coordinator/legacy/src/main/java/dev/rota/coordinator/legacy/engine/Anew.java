@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.function.Predicate;
 
-/** Frozen copy of {@code rollout.Anew} as of journal format 6. */
 final class Anew {
     static final Duration COUNTS = Duration.ofMinutes(15);
 

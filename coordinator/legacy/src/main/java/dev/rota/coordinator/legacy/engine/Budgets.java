@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Frozen copy of {@code rollout.Budgets} as of journal format 6. */
 final class Budgets {
     static final String EXCEEDED = "BUDGET_EXCEEDED";
 

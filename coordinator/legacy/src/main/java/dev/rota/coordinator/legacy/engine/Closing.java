@@ -24,7 +24,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Frozen copy of {@code rollout.Closing} as of journal format 6. */
 final class Closing {
     private static final Set<String> ANSWERED =
             Set.of(Admission.OUTSIDE_WINDOW, Admission.FROZEN, Admission.WINDOW_CLOSED);

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Frozen copy of {@code rollout.CompensationRules} as of journal format 6. */
 final class CompensationRules {
     private CompensationRules() {}
 

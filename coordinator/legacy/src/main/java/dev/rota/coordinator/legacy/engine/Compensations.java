@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Frozen copy of {@code rollout.Compensations} as of journal format 6. */
 public final class Compensations {
     private static final Set<Phase> PROVEN_BY_VERIFY = Set.of(Phase.LEAVE, Phase.STOP);
 

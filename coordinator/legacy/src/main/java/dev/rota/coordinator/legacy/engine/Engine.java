@@ -34,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Frozen copy of {@code rollout.Engine} as of journal format 6. */
 public final class Engine {
     public static final Duration PERMIT_RETRY = Duration.ofSeconds(30);
 
@@ -48,17 +47,10 @@ public final class Engine {
 
     public static Transition next(RolloutState state, Event event) {
         if (state.status().ended()) {
-            return new Rejected(
-                    "ENDED",
-                    "rollout " + state.id() + " has ended, it is "
-                            + state.status().label()
-                            + (event instanceof Event.Controlled c && c.control() == Event.Control.ROLLBACK
-                                    ? "; 'rota plan " + state.plan().cluster() + " --rollback-of " + state.id()
-                                            + "' takes it back"
-                                    : "; to go on from there, make a new plan"));
+            return new Rejected("ENDED");
         }
         if (state.batch() < 0 && !(event instanceof Event.Began)) {
-            return new Rejected("NOT_BEGUN", "rollout " + state.id() + " has not begun");
+            return new Rejected("NOT_BEGUN");
         }
         Settled settled = settle(Closing.noticed(state, event.at()), event);
         if (settled.rejected().isPresent()) {
@@ -74,7 +66,7 @@ public final class Engine {
                     .filter(s -> SafetyRules.check(state, s).isEmpty())
                     .findFirst();
             if (held.isEmpty()) {
-                return new Rejected("SAFETY_RULE", violation.get().sentence());
+                return new Rejected("SAFETY_RULE");
             }
             after = held.get();
         }
@@ -98,16 +90,14 @@ public final class Engine {
             return new Settled(s, Optional.empty());
         }
 
-        static Settled rejected(RolloutState s, String code, String reason) {
-            return new Settled(s, Optional.of(new Rejected(code, reason)));
+        static Settled rejected(RolloutState s, String code) {
+            return new Settled(s, Optional.of(new Rejected(code)));
         }
     }
 
     private static Settled settle(RolloutState s, Event event) {
         if (event instanceof Event.Began) {
-            return s.batch() >= 0
-                    ? Settled.rejected(s, "BEGUN", "rollout " + s.id() + " has begun already")
-                    : Settled.to(Advance.open(s.withBatch(0)));
+            return s.batch() >= 0 ? Settled.rejected(s, "BEGUN") : Settled.to(Advance.open(s.withBatch(0)));
         } else if (event instanceof Event.StepReported e) {
             return reported(s, e);
         } else if (event instanceof Event.Looked e) {
@@ -145,7 +135,7 @@ public final class Engine {
                 || !e.key().rolloutId().equals(s.id())
                 || w.phase() != e.key().phase()
                 || w.attempt() != e.key().attempt()) {
-            return Settled.rejected(s, "LATE", "step " + e.key() + " is not under way");
+            return Settled.rejected(s, "LATE");
         }
         StepReport r = e.report();
         Plan.PlannedStep step = Outstanding.step(s, node, w.step()).orElseThrow();
@@ -226,7 +216,7 @@ public final class Engine {
     private static Settled looked(RolloutState s, Event.Looked e) {
         NodeState now = s.nodes().getOrDefault(e.node(), new NodeState.Waiting());
         if (!(now instanceof Gating g) || g.purpose() != e.purpose() || g.attempt() != e.attempt()) {
-            return Settled.rejected(s, "LATE", "no such gate of " + e.node() + " is open");
+            return Settled.rejected(s, "LATE");
         }
         boolean health = g.purpose() == GatePurpose.VERIFY;
         Instant from = health ? g.since().plus(s.plan().gate().initial()) : g.since();
@@ -368,17 +358,12 @@ public final class Engine {
 
     private static Settled confirmed(RolloutState s, Event.Confirmed e) {
         if (!(s.status() instanceof Unconfirmed u)) {
-            return Settled.rejected(
-                    s, "NOT_NOW", "rollout " + s.id() + " is " + s.status().label() + " and waits for no confirmation");
+            return Settled.rejected(s, "NOT_NOW");
         }
         List<String> unknown =
                 e.steps().stream().filter(id -> !u.open().contains(id)).toList();
         if (!unknown.isEmpty()) {
-            return Settled.rejected(
-                    s,
-                    "NO_STEP",
-                    "rollout " + s.id() + " does not wait for " + String.join(", ", unknown) + "; it waits for "
-                            + String.join(", ", u.open()));
+            return Settled.rejected(s, "NO_STEP");
         }
         Facts facts = s.facts();
         for (String id : e.steps().isEmpty() ? u.open() : e.steps()) {
@@ -393,12 +378,10 @@ public final class Engine {
             case PAUSE ->
                 s.status() instanceof Running
                         ? Settled.to(s.with(new Stopping(false, e.by(), e.at())))
-                        : s.status() instanceof Barred
-                                ? Settled.to(s.with(new Paused(e.by(), e.at())))
-                                : refuse(s, "paused");
+                        : s.status() instanceof Barred ? Settled.to(s.with(new Paused(e.by(), e.at()))) : refuse(s);
             case RESUME -> resume(s, e.at());
             case ABORT -> abort(s, e);
-            case RETRY -> s.status() instanceof Held h ? Settled.to(retry(s, h)) : refuse(s, "retried");
+            case RETRY -> s.status() instanceof Held h ? Settled.to(retry(s, h)) : refuse(s);
             case ROLLBACK -> rollback(s, e, false);
             case ROLLBACK_ALL -> rollback(s, e, true);
             case SKIP -> skip(s, e);
@@ -413,15 +396,10 @@ public final class Engine {
                             ? Anew.goesOn(Admitting.open(s) ? on : Advance.open(on), now)
                             : Advance.open(on));
         }
-        if (s.status() instanceof Barred b) {
-            return Settled.rejected(
-                    s,
-                    "NOT_NOW",
-                    "rollout " + s.id() + " waits for the calendar, and goes on by itself: " + b.sentence());
+        if (s.status() instanceof Barred) {
+            return Settled.rejected(s, "NOT_NOW");
         }
-        return s.status() instanceof Stopping st && !st.abort()
-                ? Settled.to(s.with(new Running()))
-                : refuse(s, "resumed");
+        return s.status() instanceof Stopping st && !st.abort() ? Settled.to(s.with(new Running())) : refuse(s);
     }
 
     private static Settled abort(RolloutState s, Event.Controlled e) {
@@ -433,31 +411,21 @@ public final class Engine {
         }
         return s.status().waitsSince().isPresent()
                 ? Settled.to(Advance.abort(s, e.by(), e.at()))
-                : Settled.rejected(
-                        s,
-                        "NOT_NOW",
-                        "rollout " + s.id()
-                                + " is aborting already: it ends at the next safe point; 'rota rollouts watch " + s.id()
-                                + "' follows it there");
+                : Settled.rejected(s, "NOT_NOW");
     }
 
-    private static Settled refuse(RolloutState s, String verb) {
-        return Settled.rejected(
-                s, "NOT_NOW", "rollout " + s.id() + " is " + s.status().label() + " and cannot be " + verb);
+    private static Settled refuse(RolloutState s) {
+        return Settled.rejected(s, "NOT_NOW");
     }
 
     private static Settled rollback(RolloutState state, Event.Controlled e, boolean all) {
         if (!(state.status() instanceof Held h)) {
-            return refuse(state, "rolled back");
+            return refuse(state);
         }
         if (all
                 && !state.hop().wayBack().obstacle().isEmpty()
                 && !state.facts().upgraded().isEmpty()) {
-            return Settled.rejected(
-                    state,
-                    "NO_WAY_BACK",
-                    "the upgraded nodes cannot be rolled back: "
-                            + state.hop().wayBack().obstacle());
+            return Settled.rejected(state, "NO_WAY_BACK");
         }
         RolloutState s = state.with(h.goesOn()).closing("");
         for (Map.Entry<String, Stuck> stuck : state.stuck().entrySet()) {
@@ -465,11 +433,7 @@ public final class Engine {
             Optional<String> obstacle =
                     state.back().containsKey(node) ? Optional.empty() : WayBackFrom.obstacle(state, node);
             if (obstacle.isPresent()) {
-                return Settled.rejected(
-                        state,
-                        "NO_WAY_BACK",
-                        node + " cannot be rolled back: " + obstacle.get() + "; rota why " + state.id()
-                                + " shows what can be done");
+                return Settled.rejected(state, "NO_WAY_BACK");
             }
             Turnback begun = state.back().get(node);
             s = begun == null
@@ -477,26 +441,21 @@ public final class Engine {
                     : s.turned(node, all ? begun.andAll() : begun)
                             .with(node, stuck.getValue().retry());
         }
-        return s.nodes().equals(state.nodes()) ? refuse(state, "rolled back: no node is stuck") : Settled.to(s);
+        return s.nodes().equals(state.nodes()) ? refuse(state) : Settled.to(s);
     }
 
     private static Settled skip(RolloutState state, Event.Controlled e) {
         if (!(state.status() instanceof Held h)) {
-            return refuse(state, "skipped");
+            return refuse(state);
         }
         RolloutState s = state.with(h.goesOn()).closing("");
         for (Map.Entry<String, Stuck> stuck : state.stuck().entrySet()) {
-            Optional<String> obstacle = Skipping.obstacle(state, stuck.getKey(), stuck.getValue());
-            if (obstacle.isPresent()) {
-                return Settled.rejected(
-                        state,
-                        "NOT_SAFE_TO_SKIP",
-                        "rollout " + state.id() + " cannot go on without it: " + obstacle.get() + "; rota why "
-                                + state.id() + " shows what can be done");
+            if (!Skipping.allowed(state, stuck.getKey(), stuck.getValue())) {
+                return Settled.rejected(state, "NOT_SAFE_TO_SKIP");
             }
             s = Skipping.skip(s, stuck.getKey(), stuck.getValue(), e.by(), e.at());
         }
-        return s.nodes().equals(state.nodes()) ? refuse(state, "skipped: no node is stuck") : Settled.to(s);
+        return s.nodes().equals(state.nodes()) ? refuse(state) : Settled.to(s);
     }
 
     private static RolloutState retry(RolloutState state, Held held) {

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Frozen copy of {@code rollout.Failures} as of journal format 6. */
 final class Failures {
     private static final Set<String> MAY_PASS = Set.of(
             "EXIT_STATUS",

@@ -6,7 +6,6 @@ import dev.rota.coordinator.legacy.state.NodeState.Gating;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Frozen copy of {@code rollout.GateLimits} as of journal format 6. */
 final class GateLimits {
     private GateLimits() {}
 

@@ -23,7 +23,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Frozen copy of {@code rollout.Health} as of journal format 6. */
 final class Health {
     private final RolloutState state;
     private final Plan plan;

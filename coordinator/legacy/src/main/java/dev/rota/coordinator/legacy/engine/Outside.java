@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code rollout.Outside} as of journal format 6. */
 final class Outside {
     private Outside() {}
 

@@ -5,7 +5,6 @@ import dev.rota.coordinator.legacy.plan.Plan;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code rollout.Outstanding} as of journal format 6. */
 public final class Outstanding {
     private Outstanding() {}
 

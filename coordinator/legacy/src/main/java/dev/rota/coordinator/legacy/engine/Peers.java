@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Frozen copy of {@code rollout.Peers} as of journal format 6. */
 final class Peers {
     private Peers() {}
 

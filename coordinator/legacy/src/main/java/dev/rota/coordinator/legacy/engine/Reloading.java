@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Frozen copy of {@code rollout.Reloading} as of journal format 6. */
 final class Reloading {
     static final Set<Phase> CHANGES = EnumSet.of(Phase.INSTALL, Phase.RELOAD);
 

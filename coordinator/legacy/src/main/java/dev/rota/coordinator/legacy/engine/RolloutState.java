@@ -26,7 +26,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Frozen copy of {@code rollout.RolloutState} as of journal format 6. */
 public record RolloutState(
         String id,
         Plan plan,

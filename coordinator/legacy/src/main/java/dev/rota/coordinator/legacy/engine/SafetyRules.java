@@ -23,7 +23,6 @@ import java.util.SortedSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Frozen copy of {@code rollout.SafetyRules} as of journal format 6. */
 public final class SafetyRules {
     private static final List<Rule> RULES = List.of(
             SafetyRules::slots,

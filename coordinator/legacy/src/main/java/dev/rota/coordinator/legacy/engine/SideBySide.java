@@ -22,7 +22,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Frozen copy of {@code rollout.SideBySide} as of journal format 6. */
 final class SideBySide {
     private static final Set<Phase> GOES_OUT = EnumSet.of(Phase.DRAIN, Phase.LEAVE, Phase.STOP);
     private static final Set<Phase> GONE = EnumSet.of(Phase.LEAVE, Phase.STOP);

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Frozen copy of {@code rollout.WayBackFrom} as of journal format 6. */
 final class WayBackFrom {
     private static final Set<Phase> EFFECTS = EnumSet.of(
             Phase.DRAIN,

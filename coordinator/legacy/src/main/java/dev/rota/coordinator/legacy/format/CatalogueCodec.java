@@ -10,7 +10,6 @@ import dev.rota.wire.journal.v1.ReleaseRemovedRecord;
 import dev.rota.wire.journal.v1.ReleaseWithdrawnRecord;
 import java.util.Optional;
 
-/** Frozen copy of {@code codec.CatalogueCodec} as of journal format 6. */
 final class CatalogueCodec {
     private CatalogueCodec() {}
 

@@ -11,7 +11,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Frozen copy of {@code codec.Deltas} as of journal format 6. */
 final class Deltas {
     private Deltas() {}
 

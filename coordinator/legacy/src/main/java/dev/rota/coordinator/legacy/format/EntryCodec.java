@@ -9,13 +9,13 @@ import dev.rota.coordinator.legacy.codec.OversightCodec;
 import dev.rota.coordinator.legacy.codec.PlanCodec;
 import dev.rota.coordinator.legacy.codec.StepCodec;
 import dev.rota.coordinator.legacy.codec.Times;
-import dev.rota.coordinator.legacy.domain.Inventory;
 import dev.rota.coordinator.legacy.domain.NodeObservation;
 import dev.rota.coordinator.legacy.domain.StepKey;
 import dev.rota.coordinator.legacy.ledger.Entry;
 import dev.rota.coordinator.legacy.state.Event;
 import dev.rota.coordinator.legacy.state.GatePurpose;
 import dev.rota.wire.journal.v1.EntryRecord;
+import dev.rota.wire.journal.v1.InventoryRecord;
 import dev.rota.wire.journal.v1.LookedRecord;
 import dev.rota.wire.journal.v1.RolloutChangedRecord;
 import dev.rota.wire.journal.v1.RolloutStartedRecord;
@@ -24,7 +24,6 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code codec.EntryCodec} as of journal format 6. */
 public final class EntryCodec {
     private EntryCodec() {}
 
@@ -38,7 +37,7 @@ public final class EntryCodec {
         String request = r.getRequestId();
         return switch (r.getBodyCase()) {
             case INVENTORY_DECLARED -> {
-                Inventory inventory = InventoryCodec.decode(r.getInventoryDeclared());
+                InventoryRecord inventory = r.getInventoryDeclared();
                 yield r.hasNodesRecorded()
                         ? new Entry.NodesRecorded(inventory, RecordedCodec.decode(r.getNodesRecorded()))
                         : new Entry.InventoryDeclared(inventory);

@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code codec.RecordedCodec} as of journal format 6. */
 final class RecordedCodec {
     private RecordedCodec() {}
 

@@ -16,7 +16,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.BinaryOperator;
 
-/** Frozen copy of {@code codec.RolloutChangeCodec} as of journal format 6. */
 final class RolloutChangeCodec {
     private RolloutChangeCodec() {}
 

@@ -21,7 +21,6 @@ import dev.rota.wire.journal.v1.SucceededRecord;
 import dev.rota.wire.journal.v1.TaskEndedRecord;
 import java.time.Instant;
 
-/** Frozen copy of {@code codec.RunCodec} as of journal format 6. */
 final class RunCodec {
     private RunCodec() {}
 

@@ -17,7 +17,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code codec.StateChangeCodec} as of journal format 6. */
 public final class StateChangeCodec {
     private StateChangeCodec() {}
 
@@ -33,7 +32,7 @@ public final class StateChangeCodec {
         }
         StateRecord.Builder put = b.getPutBuilder();
         if (!Deltas.same(before.inventory(), after.inventory())) {
-            put.setInventory(InventoryCodec.encode(after.inventory()));
+            put.setInventory(after.inventory());
         }
         if (!Deltas.same(before.calendar(), after.calendar())) {
             put.setCalendar(CalendarCodec.encode(after.calendar()));

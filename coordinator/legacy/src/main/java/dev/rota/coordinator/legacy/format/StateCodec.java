@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code codec.StateCodec} as of journal format 6. */
 public final class StateCodec {
     private StateCodec() {}
 
@@ -52,7 +51,7 @@ public final class StateCodec {
         SortedMap<String, String> coordinators = new TreeMap<>();
         r.getCoordinatorsList().forEach(c -> coordinators.put(c.getName(), c.getAddress()));
         return new CoordinatorState(
-                InventoryCodec.decode(r.getInventory()),
+                r.getInventory(),
                 releases,
                 plans,
                 rollouts,

@@ -16,7 +16,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Frozen copy of {@code rollout.CalendarEntries} as of journal format 6. */
 final class CalendarEntries {
     private CalendarEntries() {}
 
@@ -30,7 +29,7 @@ final class CalendarEntries {
         } else if (entry instanceof Entry.FreezeRemoved e) {
             SortedMap<String, Freeze> freezes = new TreeMap<>(s.calendar().freezes());
             return freezes.remove(e.name()) == null
-                    ? new Outcome.Rejected("NO_FREEZE", "there is no freeze " + e.name())
+                    ? new Outcome.Rejected("NO_FREEZE")
                     : Ledger.accepted(s.with(s.calendar().withFreezes(freezes)), e.requestId(), e.name());
         } else if (entry instanceof Entry.CalendarChanged e) {
             return changed(s, e);
@@ -46,7 +45,7 @@ final class CalendarEntries {
         } else {
             Entry.AllReleased e = (Entry.AllReleased) entry;
             return s.calendar().standstill().isEmpty()
-                    ? new Outcome.Rejected("NOT_HELD", "nothing is held by 'rota hold --all'")
+                    ? new Outcome.Rejected("NOT_HELD")
                     : Ledger.accepted(s.with(s.calendar().with(Optional.empty())), e.requestId(), "all");
         }
     }
@@ -67,8 +66,7 @@ final class CalendarEntries {
         SortedMap<String, WindowRecord> windows = new TreeMap<>(s.calendar().windows());
         windows.put(e.window().getName(), e.window());
         return windows.size() > Calendar.MAX_WINDOWS
-                ? new Outcome.Rejected(
-                        "TOO_MANY_WINDOWS", "there are " + Calendar.MAX_WINDOWS + " windows already; remove one first")
+                ? new Outcome.Rejected("TOO_MANY_WINDOWS")
                 : Ledger.accepted(
                         s.with(s.calendar().withWindows(windows)),
                         e.requestId(),
@@ -78,7 +76,7 @@ final class CalendarEntries {
     private static Outcome removed(CoordinatorState s, Entry.WindowRemoved e) {
         SortedMap<String, WindowRecord> windows = new TreeMap<>(s.calendar().windows());
         if (windows.remove(e.name()) == null) {
-            return new Outcome.Rejected(Admission.NO_WINDOW, "there is no window " + e.name());
+            return new Outcome.Rejected(Admission.NO_WINDOW);
         }
         Optional<RolloutState> bound = s.rollouts().values().stream()
                 .filter(r -> !r.status().ended())
@@ -88,12 +86,7 @@ final class CalendarEntries {
                         .filter(b -> b.window().equals(e.name()))
                         .isPresent())
                 .findFirst();
-        return bound.<Outcome>map(r -> new Outcome.Rejected(
-                        "WINDOW_IN_USE",
-                        "rollout " + r.id() + " of cluster " + r.plan().cluster() + " is carried out in window "
-                                + e.name() + "; end it first (rota rollouts abort " + r.id()
-                                + "), or put another window in its place (rota windows add " + e.name()
-                                + " --replace)"))
+        return bound.<Outcome>map(r -> new Outcome.Rejected("WINDOW_IN_USE"))
                 .orElseGet(() -> Ledger.accepted(s.with(s.calendar().withWindows(windows)), e.requestId(), e.name()));
     }
 
@@ -103,8 +96,7 @@ final class CalendarEntries {
         freezes.values().removeIf(old -> !old.to().isAfter(f.at()));
         freezes.put(f.name(), f);
         if (freezes.size() > Calendar.MAX_FREEZES) {
-            return new Outcome.Rejected(
-                    "TOO_MANY_FREEZES", "there are " + Calendar.MAX_FREEZES + " freezes already; remove one first");
+            return new Outcome.Rejected("TOO_MANY_FREEZES");
         }
         CoordinatorState frozen = admitting(
                 s.with(s.calendar().withFreezes(freezes)), f.at(), r -> f.stops(r.plan()) ? cut(r, f) : r.admission());

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code rollout.CatalogueEntries} as of journal format 6. */
 final class CatalogueEntries {
     private CatalogueEntries() {}
 
@@ -25,16 +24,10 @@ final class CatalogueEntries {
         if (known.isPresent()) {
             return known.get().repeatedBy(r)
                     ? new Outcome.Accepted(s, known.get().key())
-                    : new Outcome.Rejected(
-                            "RELEASE_EXISTS",
-                            r.product() + " " + r.version() + " is in the catalogue already and differs, with artifact "
-                                    + known.get().sha256() + "; a release never changes");
+                    : new Outcome.Rejected("RELEASE_EXISTS");
         }
         if (s.releases().size() >= CoordinatorState.MAX_RELEASES) {
-            return new Outcome.Rejected(
-                    "TOO_MANY_RELEASES",
-                    "the catalogue has " + s.releases().size() + " releases, which is the most it takes; "
-                            + "'rota releases remove' takes one out");
+            return new Outcome.Rejected("TOO_MANY_RELEASES");
         }
         return Ledger.accepted(with(s, r), e.requestId(), r.key());
     }
@@ -42,7 +35,7 @@ final class CatalogueEntries {
     static Outcome withdrawn(CoordinatorState s, Entry.ReleaseWithdrawn e) {
         Optional<Release> known = s.release(e.product(), e.version());
         if (known.isEmpty()) {
-            return none(e.product(), e.version());
+            return new Outcome.Rejected("NO_RELEASE");
         }
         Release r = known.get();
         boolean same = r.withdrawn().filter(w -> w.reason().equals(e.reason())).isPresent();
@@ -83,13 +76,11 @@ final class CatalogueEntries {
     static Outcome removed(CoordinatorState s, Entry.ReleaseRemoved e) {
         Optional<Release> known = s.release(e.product(), e.version());
         if (known.isEmpty()) {
-            return none(e.product(), e.version());
+            return new Outcome.Rejected("NO_RELEASE");
         }
         Release r = known.get();
-        Optional<String> need = need(s, r);
-        if (need.isPresent()) {
-            return new Outcome.Rejected(
-                    "RELEASE_NEEDED", r.product() + " " + r.version() + " is needed: " + need.get());
+        if (needed(s, r)) {
+            return new Outcome.Rejected("RELEASE_NEEDED");
         }
         SortedMap<String, Release> releases = new TreeMap<>(s.releases());
         releases.remove(r.key());
@@ -99,9 +90,9 @@ final class CatalogueEntries {
     static Outcome imported(CoordinatorState s, Entry.NotesImported e) {
         SortedMap<String, NoteRecord> all = byPath(s, e.product());
         e.notes().forEach(n -> all.put(n.getPath(), n));
-        Optional<Outcome.Rejected> tooMuch = NoteLimits.exceeded(e.product(), all.values());
-        if (tooMuch.isPresent()) {
-            return tooMuch.get();
+        long bytes = all.values().stream().mapToLong(NoteRecord::getSizeBytes).sum();
+        if (all.size() > CoordinatorState.MAX_NOTES || bytes > CoordinatorState.MAX_NOTES_BYTES) {
+            return new Outcome.Rejected("TOO_MANY_NOTES");
         }
         return Ledger.accepted(with(s, e.product(), all), e.requestId(), e.product());
     }
@@ -115,31 +106,20 @@ final class CatalogueEntries {
     static Optional<Outcome> withdrawn(CoordinatorState s, Plan plan) {
         return s.releasesOf(plan.product()).stream()
                 .filter(r -> installs(plan, r.version()))
-                .flatMap(r -> r.withdrawn().stream().map(w -> (Outcome) new Outcome.Rejected(
-                        "RELEASE_WITHDRAWN",
-                        r.product() + " " + r.version() + " was withdrawn after the plan was made: " + w.reason())))
+                .flatMap(r -> r.withdrawn().stream().map(w -> (Outcome) new Outcome.Rejected("RELEASE_WITHDRAWN")))
                 .findFirst();
     }
 
-    private static Optional<String> need(CoordinatorState s, Release r) {
-        Optional<String> rollout = s.inOrder().stream()
-                .filter(x -> !x.status().ended() && installs(r, x.plan()))
-                .findFirst()
-                .map(x -> "rollout " + x.id() + " of cluster " + x.plan().cluster() + " is "
-                        + x.status().label() + " and installs it; let it end first");
-        if (rollout.isPresent()) {
-            return rollout;
+    private static boolean needed(CoordinatorState s, Release r) {
+        if (s.inOrder().stream().anyMatch(x -> !x.status().ended() && installs(r, x.plan()))) {
+            return true;
         }
         SortedMap<String, Plan> newest = new TreeMap<>();
         s.planOrder().stream()
                 .flatMap(id -> Optional.ofNullable(s.plans().get(id)).stream())
                 .forEach(p -> newest.put(p.cluster(), p));
         return newest.values().stream()
-                .filter(p ->
-                        installs(r, p) && s.inventory().cluster(p.cluster()).isPresent() && !applied(s, p))
-                .findFirst()
-                .map(p -> "plan " + p.id().substring(0, Math.min(12, p.id().length())) + " of cluster " + p.cluster()
-                        + " goes there and is not applied to the end; apply it, or make another plan for the cluster");
+                .anyMatch(p -> installs(r, p) && s.cluster(p.cluster()).isPresent() && !applied(s, p));
     }
 
     private static boolean applied(CoordinatorState s, Plan plan) {
@@ -165,10 +145,6 @@ final class CatalogueEntries {
         return !plan.restarts()
                 && plan.reload().isEmpty()
                 && (plan.to().equals(version) || plan.path().stream().skip(1).anyMatch(version::equals));
-    }
-
-    private static Outcome none(String product, Version version) {
-        return new Outcome.Rejected("NO_RELEASE", "there is no release " + version + " of " + product);
     }
 
     private static CoordinatorState with(CoordinatorState s, Release r) {

@@ -1,14 +1,14 @@
 package dev.rota.coordinator.legacy.ledger;
 
 import dev.rota.coordinator.legacy.domain.Compensation;
-import dev.rota.coordinator.legacy.domain.Inventory;
 import dev.rota.coordinator.legacy.domain.RecordedNode;
+import dev.rota.wire.journal.v1.InventoryRecord;
+import dev.rota.wire.journal.v1.NodeRecord;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code rollout.ClusterFacts} as of journal format 6. */
 public record ClusterFacts(SortedMap<String, List<Compensation>> leftOver, SortedMap<String, RecordedNode> recorded) {
     public ClusterFacts {
         SortedMap<String, List<Compensation>> all = new TreeMap<>();
@@ -35,9 +35,13 @@ public record ClusterFacts(SortedMap<String, List<Compensation>> leftOver, Sorte
         return new ClusterFacts(changed, recorded);
     }
 
-    ClusterFacts of(Inventory inventory) {
+    ClusterFacts of(InventoryRecord inventory) {
         SortedMap<String, RecordedNode> nodes = new TreeMap<>(recorded);
-        nodes.keySet().removeIf(n -> inventory.clusterOf(n).isEmpty());
+        nodes.keySet()
+                .retainAll(inventory.getClustersList().stream()
+                        .flatMap(c -> c.getNodesList().stream())
+                        .map(NodeRecord::getName)
+                        .toList());
         return nodes.size() == recorded.size() ? this : withRecorded(nodes);
     }
 

@@ -2,12 +2,13 @@ package dev.rota.coordinator.legacy.ledger;
 
 import dev.rota.coordinator.legacy.contract.Version;
 import dev.rota.coordinator.legacy.domain.Calendar;
-import dev.rota.coordinator.legacy.domain.Inventory;
 import dev.rota.coordinator.legacy.engine.RolloutState;
 import dev.rota.coordinator.legacy.plan.Plan;
 import dev.rota.coordinator.legacy.plan.Release;
 import dev.rota.coordinator.legacy.script.Runs;
 import dev.rota.coordinator.legacy.state.Frozen;
+import dev.rota.wire.journal.v1.ClusterRecord;
+import dev.rota.wire.journal.v1.InventoryRecord;
 import dev.rota.wire.journal.v1.NoteRecord;
 import java.util.Comparator;
 import java.util.List;
@@ -17,9 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Frozen copy of {@code rollout.CoordinatorState} as of journal format 6. */
 public record CoordinatorState(
-        Inventory inventory,
+        InventoryRecord inventory,
         SortedMap<String, Release> releases,
         SortedMap<String, Plan> plans,
         SortedMap<String, RolloutState> rollouts,
@@ -53,7 +53,7 @@ public record CoordinatorState(
 
     public static CoordinatorState empty() {
         return new CoordinatorState(
-                new Inventory(List.of()),
+                InventoryRecord.getDefaultInstance(),
                 new TreeMap<>(),
                 new TreeMap<>(),
                 new TreeMap<>(),
@@ -68,7 +68,7 @@ public record CoordinatorState(
                 Runs.none());
     }
 
-    CoordinatorState with(Inventory declared) {
+    CoordinatorState with(InventoryRecord declared) {
         return changed(d -> d.inventory = declared);
     }
 
@@ -140,6 +140,12 @@ public record CoordinatorState(
                 .toList();
     }
 
+    Optional<ClusterRecord> cluster(String name) {
+        return inventory.getClustersList().stream()
+                .filter(c -> c.getName().equals(name))
+                .findFirst();
+    }
+
     public Optional<RolloutState> active(String cluster) {
         return rollouts.values().stream()
                 .filter(r -> r.plan().cluster().equals(cluster) && !r.status().ended())
@@ -157,7 +163,7 @@ public record CoordinatorState(
     }
 
     private static final class Draft {
-        private Inventory inventory;
+        private InventoryRecord inventory;
         private SortedMap<String, Release> releases;
         private SortedMap<String, Plan> plans;
         private SortedMap<String, RolloutState> rollouts;

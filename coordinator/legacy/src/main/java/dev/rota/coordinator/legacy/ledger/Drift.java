@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code rollout.Drift} as of journal format 6. */
 public final class Drift {
     private Drift() {}
 

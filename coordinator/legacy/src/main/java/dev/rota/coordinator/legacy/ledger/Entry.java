@@ -3,7 +3,6 @@ package dev.rota.coordinator.legacy.ledger;
 import dev.rota.coordinator.legacy.contract.Version;
 import dev.rota.coordinator.legacy.domain.Admission;
 import dev.rota.coordinator.legacy.domain.Freeze;
-import dev.rota.coordinator.legacy.domain.Inventory;
 import dev.rota.coordinator.legacy.domain.RecordedNode;
 import dev.rota.coordinator.legacy.plan.Known;
 import dev.rota.coordinator.legacy.plan.Plan;
@@ -11,6 +10,7 @@ import dev.rota.coordinator.legacy.plan.Release;
 import dev.rota.coordinator.legacy.script.RunEvent;
 import dev.rota.coordinator.legacy.script.Script;
 import dev.rota.coordinator.legacy.state.Event;
+import dev.rota.wire.journal.v1.InventoryRecord;
 import dev.rota.wire.journal.v1.NoteRecord;
 import dev.rota.wire.journal.v1.StandstillRecord;
 import dev.rota.wire.journal.v1.WindowRecord;
@@ -20,15 +20,14 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code rollout.Entry} as of journal format 6. */
 public sealed interface Entry {
     default String requestId() {
         return "";
     }
 
-    record InventoryDeclared(Inventory inventory) implements Entry {}
+    record InventoryDeclared(InventoryRecord inventory) implements Entry {}
 
-    record NodesRecorded(Inventory inventory, SortedMap<String, RecordedNode> nodes) implements Entry {
+    record NodesRecorded(InventoryRecord inventory, SortedMap<String, RecordedNode> nodes) implements Entry {
         public NodesRecorded {
             nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
         }

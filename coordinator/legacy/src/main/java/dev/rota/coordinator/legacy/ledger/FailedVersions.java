@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code rollout.FailedVersions} as of journal format 6. */
 public final class FailedVersions {
     private FailedVersions() {}
 

@@ -2,7 +2,6 @@ package dev.rota.coordinator.legacy.ledger;
 
 import dev.rota.coordinator.legacy.domain.Admission;
 import dev.rota.coordinator.legacy.domain.Compensation;
-import dev.rota.coordinator.legacy.domain.Inventory;
 import dev.rota.coordinator.legacy.domain.RecordedNode;
 import dev.rota.coordinator.legacy.engine.Compensations;
 import dev.rota.coordinator.legacy.engine.Engine;
@@ -11,20 +10,21 @@ import dev.rota.coordinator.legacy.engine.Transition;
 import dev.rota.coordinator.legacy.plan.Plan;
 import dev.rota.coordinator.legacy.state.Event;
 import dev.rota.coordinator.legacy.state.Frozen;
+import dev.rota.wire.journal.v1.NodeRecord;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code rollout.Ledger} as of journal format 6. */
 public final class Ledger {
     private Ledger() {}
 
     public sealed interface Outcome {
         record Accepted(CoordinatorState state, String subject) implements Outcome {}
 
-        record Rejected(String code, String reason) implements Outcome {}
+        record Rejected(String code) implements Outcome {}
     }
 
     public static Outcome apply(CoordinatorState s, Entry entry) {
@@ -82,8 +82,7 @@ public final class Ledger {
         List<Compensation> left = new ArrayList<>(s.clusterFacts().leftOver(e.cluster()));
         for (String id : e.ids()) {
             if (!left.removeIf(c -> c.id().equals(id))) {
-                return new Outcome.Rejected(
-                        LeftOvers.UNKNOWN, "nothing called " + id + " is left over in cluster " + e.cluster());
+                return new Outcome.Rejected("NO_PROBLEM");
             }
         }
         return accepted(
@@ -111,9 +110,7 @@ public final class Ledger {
                 .filter(n -> p.members().stream().noneMatch(m -> m.node().equals(n)))
                 .findFirst();
         if (stranger.isPresent() || p.members().isEmpty()) {
-            return new Outcome.Rejected(
-                    "PLAN_BROKEN",
-                    "the plan has steps for '" + stranger.orElse("") + "', which is none of its members");
+            return new Outcome.Rejected("PLAN_BROKEN");
         }
         SortedMap<String, Plan> plans = new TreeMap<>(s.plans());
         plans.put(p.id(), p);
@@ -128,16 +125,13 @@ public final class Ledger {
     private static Outcome start(CoordinatorState s, Entry.RolloutStarted e) {
         Plan plan = s.plans().get(e.planId());
         if (plan == null) {
-            return new Outcome.Rejected("NO_PLAN", "there is no plan " + e.planId());
+            return new Outcome.Rejected("NO_PLAN");
         }
         Optional<RolloutState> same = s.rollouts().values().stream()
                 .filter(r -> r.plan().id().equals(plan.id()))
                 .findFirst();
         if (same.isPresent()) {
-            return new Outcome.Rejected(
-                    "PLAN_APPLIED",
-                    "plan " + shortId(plan) + " was applied already, as rollout "
-                            + same.get().id() + " (" + same.get().status().label() + ")");
+            return new Outcome.Rejected("PLAN_APPLIED");
         }
         Optional<Outcome> withdrawn = plan.repair() ? Optional.empty() : CatalogueEntries.withdrawn(s, plan);
         if (withdrawn.isPresent()) {
@@ -145,25 +139,18 @@ public final class Ledger {
         }
         Optional<RolloutState> active = s.active(plan.cluster());
         if (active.isPresent()) {
-            return new Outcome.Rejected(
-                    "CLUSTER_BUSY",
-                    "rollout " + active.get().id() + " of cluster " + plan.cluster() + " is "
-                            + active.get().status().label() + "; end it first");
+            return new Outcome.Rejected("CLUSTER_BUSY");
         }
         if (s.rollouts().containsKey(e.rolloutId())) {
-            return new Outcome.Rejected("ROLLOUT_EXISTS", "there is a rollout " + e.rolloutId() + " already");
+            return new Outcome.Rejected("ROLLOUT_EXISTS");
         }
         if (!inventoryHolds(s, plan)) {
-            return new Outcome.Rejected(
-                    Admission.STALE_PLAN,
-                    "the nodes of cluster " + plan.cluster() + " have changed since plan " + shortId(plan)
-                            + " was made; plan again");
+            return new Outcome.Rejected(Admission.STALE_PLAN);
         }
         RolloutState first = RolloutState.start(e.rolloutId(), plan, e.by(), e.at(), e.known())
                 .with(e.admission());
         RolloutState fresh = Compensations.takenOver(
-                first.withMixedSince(MixedVersions.atStart(s, first)),
-                s.clusterFacts().leftOver(plan.cluster()));
+                first.withMixedSince(mixedSince(s, first)), s.clusterFacts().leftOver(plan.cluster()));
         Transition t = Engine.next(fresh, new Event.Began(e.at()));
         return t instanceof Transition.Accepted a
                 ? accepted(
@@ -172,37 +159,45 @@ public final class Ledger {
                                 a.state()),
                         e.requestId(),
                         e.rolloutId())
-                : new Outcome.Rejected(
-                        "NOT_STARTED",
-                        "plan " + shortId(plan) + " cannot begin: " + ((Transition.Rejected) t).reason());
+                : new Outcome.Rejected("NOT_STARTED");
+    }
+
+    /** Versions that are mixed at the start have been so since the cluster's last rollout says, or since now. */
+    private static Optional<Instant> mixedSince(CoordinatorState s, RolloutState fresh) {
+        if (fresh.plan().members().stream().map(Plan.Member::version).distinct().count() < 2) {
+            return Optional.empty();
+        }
+        return s.inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(fresh.plan().cluster()))
+                .reduce((a, b) -> b)
+                .flatMap(RolloutState::mixedSince)
+                .or(() -> Optional.of(fresh.startedAt()));
     }
 
     private static boolean inventoryHolds(CoordinatorState s, Plan plan) {
-        List<Inventory.Node> planned = plan.members().stream()
-                .map(m -> new Inventory.Node(m.node(), m.zone()))
+        List<NodeRecord> planned = plan.members().stream()
+                .map(m -> NodeRecord.newBuilder()
+                        .setName(m.node())
+                        .setZone(m.zone())
+                        .build())
                 .toList();
-        return s.inventory()
-                .cluster(plan.cluster())
-                .filter(c -> c.recipe().equals(plan.product()) && c.nodes().equals(planned))
+        return s.cluster(plan.cluster())
+                .filter(c ->
+                        c.getRecipe().equals(plan.product()) && c.getNodesList().equals(planned))
                 .isPresent();
-    }
-
-    private static String shortId(Plan plan) {
-        return plan.id().substring(0, Math.min(12, plan.id().length()));
     }
 
     private static Outcome change(CoordinatorState s, Entry.RolloutChanged e) {
         RolloutState r = s.rollouts().get(e.rolloutId());
         if (r == null) {
-            return new Outcome.Rejected("NO_ROLLOUT", "there is no rollout " + e.rolloutId());
+            return new Outcome.Rejected("NO_ROLLOUT");
         }
         if (r.revision() != e.expectedRevision()) {
-            return new Outcome.Rejected(
-                    "STALE", "rollout " + r.id() + " is at revision " + r.revision() + ", not " + e.expectedRevision());
+            return new Outcome.Rejected("STALE");
         }
         Transition t = Engine.next(r, e.event());
         if (t instanceof Transition.Rejected no) {
-            return new Outcome.Rejected(no.code(), no.reason());
+            return new Outcome.Rejected(no.code());
         }
         return accepted(withRollout(s, ((Transition.Accepted) t).state()), e.requestId(), e.rolloutId());
     }

@@ -6,7 +6,6 @@ import dev.rota.coordinator.legacy.script.RunMachine;
 import dev.rota.coordinator.legacy.script.Runs;
 import java.util.Optional;
 
-/** Frozen copy of {@code rollout.RunEntries} as of journal format 6. */
 final class RunEntries {
     private RunEntries() {}
 
@@ -14,13 +13,10 @@ final class RunEntries {
         Runs runs = s.runs();
         Optional<Run> other = runs.unfinished(e.script().name());
         if (other.isPresent()) {
-            return new Outcome.Rejected("RUN_UNFINISHED", "run " + other.get().id() + " has not ended");
+            return new Outcome.Rejected("RUN_UNFINISHED");
         }
         if (runs.unfinished().size() >= Runs.MAX_UNFINISHED) {
-            return new Outcome.Rejected(
-                    "TOO_MANY_RUNS",
-                    Runs.MAX_UNFINISHED
-                            + " runs have not ended; 'rota run list' shows them, 'rota run abort NAME' ends one");
+            return new Outcome.Rejected("TOO_MANY_RUNS");
         }
         return Ledger.accepted(
                 s.with(runs.started(e.script(), e.by(), e.at())),
@@ -31,12 +27,10 @@ final class RunEntries {
     static Outcome apply(CoordinatorState s, Entry.RunChanged e) {
         Optional<Run> run = s.runs().find(e.runId());
         if (run.isEmpty()) {
-            return new Outcome.Rejected("NO_RUN", "there is no run " + e.runId());
+            return new Outcome.Rejected("NO_RUN");
         }
         if (run.get().revision() != e.expectedRevision()) {
-            return new Outcome.Rejected(
-                    "STALE",
-                    "run " + e.runId() + " is at revision " + run.get().revision() + ", not " + e.expectedRevision());
+            return new Outcome.Rejected("STALE");
         }
         RunMachine.Move move = RunMachine.next(run.get(), e.event());
         return move instanceof RunMachine.Move.To to
@@ -45,6 +39,6 @@ final class RunEntries {
     }
 
     private static Outcome rejected(RunMachine.Move.Rejected no) {
-        return new Outcome.Rejected(no.code(), no.reason());
+        return new Outcome.Rejected(no.code());
     }
 }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code domain.Binding} as of journal format 6. */
 public record Binding(String window, AtClose atClose, SortedMap<Phase, Duration> atMost) {
     public Binding {
         atMost = Collections.unmodifiableSortedMap(new TreeMap<>(atMost));

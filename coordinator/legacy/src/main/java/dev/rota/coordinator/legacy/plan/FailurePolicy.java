@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Frozen copy of {@code domain.FailurePolicy} as of journal format 6. */
 public record FailurePolicy(int retries, Duration backoff, Then then) {
     public static final int MAX_RETRIES = 20;
     public static final Duration MAX_PAUSE = Duration.ofMinutes(10);

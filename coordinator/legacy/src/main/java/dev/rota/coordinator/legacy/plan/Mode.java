@@ -3,7 +3,6 @@ package dev.rota.coordinator.legacy.plan;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Frozen copy of {@code domain.Mode} as of journal format 6. */
 public enum Mode {
     SOFT("soft"),
     FULL_STOP("full-stop");

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code domain.Oversight} as of journal format 6. */
 public record Oversight(
         Optional<ProbePlan> probe,
         Budget budget,

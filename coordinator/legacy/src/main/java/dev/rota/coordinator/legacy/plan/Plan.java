@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code domain.Plan} as of journal format 6. */
 public record Plan(
         String id,
         String cluster,

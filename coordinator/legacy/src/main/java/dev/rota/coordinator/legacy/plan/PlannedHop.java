@@ -6,7 +6,6 @@ import dev.rota.wire.journal.v1.ReloadRecord;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code domain.PlannedHop} as of journal format 6. */
 public record PlannedHop(
         Version from,
         Version to,

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code script.Run} as of journal format 6. */
 public record Run(
         String id, Script script, String by, Instant startedAt, long revision, List<StepEnd> ends, RunStatus status) {
     public Run {
@@ -37,10 +36,6 @@ public record Run(
 
     public Optional<ScriptStepRecord> step() {
         return ends.size() < script.steps().size() ? Optional.of(script.steps().get(ends.size())) : Optional.empty();
-    }
-
-    public int number() {
-        return ends.size() + 1;
     }
 
     boolean awaitsConfirmation() {

@@ -2,7 +2,6 @@ package dev.rota.coordinator.legacy.script;
 
 import java.time.Instant;
 
-/** Frozen copy of {@code script.RunEvent} as of journal format 6. */
 public sealed interface RunEvent {
     Instant at();
 

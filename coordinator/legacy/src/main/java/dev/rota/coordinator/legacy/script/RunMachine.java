@@ -8,9 +8,7 @@ import dev.rota.coordinator.legacy.script.RunStatus.Working;
 import dev.rota.coordinator.legacy.script.StepEnd.Outcome;
 import dev.rota.wire.journal.v1.ScriptStepRecord;
 import java.time.Instant;
-import java.util.Optional;
 
-/** Frozen copy of {@code script.RunMachine} as of journal format 6. */
 public final class RunMachine {
     public static final String ABORTED = "ABORTED";
 
@@ -21,7 +19,7 @@ public final class RunMachine {
     public sealed interface Move {
         record To(Run run) implements Move {}
 
-        record Rejected(String code, String reason) implements Move {}
+        record Rejected(String code) implements Move {}
     }
 
     public static Move next(Run run, RunEvent event) {
@@ -34,7 +32,7 @@ public final class RunMachine {
         } else if (run.status() instanceof Aborting a) {
             return aborting(run, a, event);
         }
-        return new Move.Rejected("ENDED", "run " + run.id() + " has ended; run the script again for another one");
+        return new Move.Rejected("ENDED");
     }
 
     private static Move waiting(Run run, Waiting w, RunEvent event) {
@@ -43,7 +41,7 @@ public final class RunMachine {
         } else if (event instanceof RunEvent.Aborted e) {
             return new Move.To(aborted(run, new Working(w.attempt(), false, "", w.since()), e.by(), e.at()));
         }
-        return rejected(run, event);
+        return new Move.Rejected("NOT_NOW");
     }
 
     private static Move working(Run run, Working w, RunEvent event) {
@@ -65,18 +63,18 @@ public final class RunMachine {
             return new Move.To(
                     run.after(end(w, new RunEvent.TaskEnded(Outcome.DONE, "", "confirmed by " + e.by(), e.at()))));
         }
-        return rejected(run, event);
+        return new Move.Rejected("NOT_NOW");
     }
 
     private static Move stopped(Run run, Stopped s, RunEvent event) {
         if (event instanceof RunEvent.Resumed e) {
             return e.script().beginsAs(run.script(), run.ends().size())
                     ? new Move.To(run.resumed(e.script(), s.end().attempt() + 1, e.by(), e.at()))
-                    : new Move.Rejected(OTHER_STEPS, otherSteps(run));
+                    : new Move.Rejected(OTHER_STEPS);
         } else if (event instanceof RunEvent.Aborted e) {
             return new Move.To(run.last(s.end(), new Aborted(e.by(), e.at())));
         }
-        return rejected(run, event);
+        return new Move.Rejected("NOT_NOW");
     }
 
     private static Move aborting(Run run, Aborting a, RunEvent event) {
@@ -85,14 +83,7 @@ public final class RunMachine {
         } else if (event instanceof RunEvent.TaskEnded e) {
             return new Move.To(run.last(end(a.work(), e), new Aborted(a.by(), e.at())));
         }
-        return rejected(run, event);
-    }
-
-    private static String otherSteps(Run run) {
-        int over = run.ends().size();
-        return (over == 1 ? "step 1 of run " + run.id() + " is" : "steps 1 to " + over + " of run " + run.id() + " are")
-                + " over, and the script has something else there now: to begin anew, end the run with 'rota run abort "
-                + run.script().name() + "'";
+        return new Move.Rejected("NOT_NOW");
     }
 
     private static Run aborted(Run run, Working w, String by, Instant at) {
@@ -112,18 +103,5 @@ public final class RunMachine {
 
     private static StepEnd end(Working w, RunEvent.TaskEnded e) {
         return new StepEnd(w.attempt(), e.outcome(), e.code(), e.said(), w.rollout(), w.since(), e.at());
-    }
-
-    private static Move rejected(Run run, RunEvent event) {
-        Optional<String> what = run.step().map(s -> "step " + run.number() + " of run " + run.id());
-        String subject = what.orElse("run " + run.id());
-        if (event instanceof RunEvent.Confirmed) {
-            return new Move.Rejected("NOT_NOW", subject + " waits for nothing that a person confirms");
-        }
-        return new Move.Rejected(
-                "NOT_NOW",
-                event instanceof RunEvent.Aborted
-                        ? "run " + run.id() + " is aborting already: it ends with its rollout"
-                        : subject + " is at another point");
     }
 }

@@ -3,7 +3,6 @@ package dev.rota.coordinator.legacy.script;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Frozen copy of {@code script.RunStatus} as of journal format 6. */
 public sealed interface RunStatus {
     default Optional<Instant> endedAt() {
         return Optional.empty();

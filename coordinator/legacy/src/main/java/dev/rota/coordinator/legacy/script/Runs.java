@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code script.Runs} as of journal format 6. */
 public record Runs(List<Run> all, long begun) {
     public static final int MAX = 100;
     public static final int MAX_UNFINISHED = 20;

@@ -3,7 +3,6 @@ package dev.rota.coordinator.legacy.script;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Frozen copy of {@code script.StepEnd} as of journal format 6. */
 public record StepEnd(
         int attempt, Outcome outcome, String code, String said, String rollout, Instant from, Instant to) {
     public enum Outcome {

@@ -3,7 +3,6 @@ package dev.rota.coordinator.legacy.state;
 import dev.rota.coordinator.legacy.domain.ProbeSpan;
 import java.time.Duration;
 
-/** Frozen copy of {@code rollout.Availability} as of journal format 6. */
 public record Availability(
         long probes,
         long failed,

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code rollout.Event} as of journal format 6. */
 public sealed interface Event {
     Instant at();
 

@@ -4,7 +4,6 @@ import dev.rota.coordinator.legacy.contract.Phase;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Frozen copy of {@code rollout.Facts} as of journal format 6. */
 public record Facts(
         SortedSet<String> outOfService,
         SortedSet<String> left,

@@ -7,7 +7,6 @@ import java.util.SortedSet;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
-/** Frozen copy of {@code rollout.Frozen} as of journal format 6. */
 public final class Frozen {
     private Frozen() {}
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code rollout.GateFacts} as of journal format 6. */
 public final class GateFacts {
     private GateFacts() {}
 

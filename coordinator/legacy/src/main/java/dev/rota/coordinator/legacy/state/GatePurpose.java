@@ -3,7 +3,6 @@ package dev.rota.coordinator.legacy.state;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Frozen copy of {@code rollout.GatePurpose} as of journal format 6. */
 public enum GatePurpose {
     TAKE_OUT("take-out"),
     LEAVE("leave"),

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code rollout.GateTrace} as of journal format 6. */
 public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickSince) {
     public static final int KEPT = 8;
 

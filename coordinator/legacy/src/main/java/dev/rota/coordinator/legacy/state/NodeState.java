@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code rollout.NodeState} as of journal format 6. */
 public sealed interface NodeState {
     record Waiting() implements NodeState {
         public Ready begin() {

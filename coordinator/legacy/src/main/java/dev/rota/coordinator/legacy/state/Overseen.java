@@ -4,7 +4,6 @@ import dev.rota.coordinator.legacy.plan.Known;
 import java.time.Instant;
 import java.util.List;
 
-/** Frozen copy of {@code rollout.Overseen} as of journal format 6. */
 public record Overseen(ProbeLog probe, List<Known> known) {
     public Overseen {
         known = List.copyOf(known);

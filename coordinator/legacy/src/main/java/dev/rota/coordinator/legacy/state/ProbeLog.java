@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code rollout.ProbeLog} as of journal format 6. */
 public record ProbeLog(
         Instant watchedUntil,
         boolean down,

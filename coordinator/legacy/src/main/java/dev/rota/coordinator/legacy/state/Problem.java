@@ -1,6 +1,5 @@
 package dev.rota.coordinator.legacy.state;
 
-/** Frozen copy of {@code rollout.Problem} as of journal format 6. */
 public record Problem(Code code, String sentence) {
     public enum Code {
         AGENT_SILENT,

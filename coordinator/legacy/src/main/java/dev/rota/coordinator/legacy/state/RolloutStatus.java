@@ -5,9 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Frozen copy of {@code rollout.RolloutStatus} as of journal format 6. */
 public sealed interface RolloutStatus {
-    String label();
 
     default Optional<Instant> endedAt() {
         return Optional.empty();
@@ -21,27 +19,12 @@ public sealed interface RolloutStatus {
         return Optional.empty();
     }
 
-    record Running() implements RolloutStatus {
-        @Override
-        public String label() {
-            return "running";
-        }
-    }
+    record Running() implements RolloutStatus {}
 
-    record Stopping(boolean abort, String by, Instant at) implements RolloutStatus {
-        @Override
-        public String label() {
-            return abort ? "aborting" : "pausing";
-        }
-    }
+    record Stopping(boolean abort, String by, Instant at) implements RolloutStatus {}
 
     record Paused(String by, Instant at) implements RolloutStatus {
         public static final String BY_PLAN = "the plan";
-
-        @Override
-        public String label() {
-            return "paused";
-        }
 
         @Override
         public Optional<Instant> waitsSince() {
@@ -75,11 +58,6 @@ public sealed interface RolloutStatus {
         }
 
         @Override
-        public String label() {
-            return "held";
-        }
-
-        @Override
         public Optional<Instant> waitsSince() {
             return Optional.of(since);
         }
@@ -91,21 +69,12 @@ public sealed interface RolloutStatus {
         }
 
         @Override
-        public String label() {
-            return "held";
-        }
-
-        @Override
         public Optional<Instant> waitsSince() {
             return Optional.of(since);
         }
     }
 
     record Barred(String code, String sentence, Optional<Instant> next, Instant since) implements RolloutStatus {
-        @Override
-        public String label() {
-            return "waiting";
-        }
 
         @Override
         public Optional<Instant> waitsSince() {
@@ -114,10 +83,6 @@ public sealed interface RolloutStatus {
     }
 
     record Succeeded(Instant at) implements RolloutStatus {
-        @Override
-        public String label() {
-            return "succeeded";
-        }
 
         @Override
         public Optional<Instant> endedAt() {
@@ -126,10 +91,6 @@ public sealed interface RolloutStatus {
     }
 
     record Aborted(String by, Instant at) implements RolloutStatus {
-        @Override
-        public String label() {
-            return "aborted";
-        }
 
         @Override
         public Optional<Instant> endedAt() {
@@ -139,11 +100,6 @@ public sealed interface RolloutStatus {
 
     record RolledBack(String by, Instant at, boolean all) implements RolloutStatus {
         public static final String BY_POLICY = "policy";
-
-        @Override
-        public String label() {
-            return "rolled-back";
-        }
 
         @Override
         public Optional<Instant> endedAt() {

@@ -3,5 +3,4 @@ package dev.rota.coordinator.legacy.state;
 import dev.rota.coordinator.legacy.contract.Phase;
 import java.time.Instant;
 
-/** Frozen copy of {@code rollout.Skip} as of journal format 6. */
 public record Skip(String node, Phase phase, boolean turn, String by, Instant at) {}

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Frozen copy of {@code rollout.StepRecord} as of journal format 6. */
 public record StepRecord(
         int batch,
         String node,

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Frozen copy of {@code plan.Stretch} as of journal format 6. */
 public record Stretch(int first, int end, boolean touches, Duration forward, Duration back) {
     private static final Set<Phase> AHEAD = EnumSet.of(Phase.STAGE, Phase.CHECK);
     private static final Set<Phase> LEADS = EnumSet.of(Phase.ANNOUNCE, Phase.BACKUP);

@@ -4,7 +4,6 @@ import dev.rota.coordinator.legacy.plan.Plan.PlannedStep;
 import java.time.Instant;
 import java.util.List;
 
-/** Frozen copy of {@code rollout.Turnback} as of journal format 6. */
 public record Turnback(String by, Instant at, String why, boolean all, List<PlannedStep> steps) {
     public Turnback {
         steps = List.copyOf(steps);
