@@ -30,7 +30,7 @@ import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.service.OperatorWiring;
 import dev.rota.input.EncodedText;
 import dev.rota.internal.CopyFacts;
-import dev.rota.internal.Labelled;
+import dev.rota.contract.Labelled;
 import dev.rota.internal.Markup;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.internal.release.ImageNames;

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** A processor architecture for which a release can have its own file. */
-public enum Architecture {
+public enum Architecture implements Labelled {
     AMD64("amd64|x86[_-]64|x64", 62),
     ARM64("arm64|aarch64", 183),
     PPC64EL("ppc64el|ppc64le", 21),
@@ -56,10 +56,5 @@ public enum Architecture {
     private static Optional<Architecture> only(Predicate<Architecture> test) {
         List<Architecture> found = Arrays.stream(values()).filter(test).toList();
         return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
-    }
-
-    /** Debian's name for it. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -1,35 +1,25 @@
 package dev.rota.contract;
 
 /** The kind of a version change, relative to the product's series. */
-public enum Change {
+public enum Change implements Labelled {
     /** Both are the same version. */
-    NONE("none"),
+    NONE,
     /** To a newer version of the same series. */
-    UPDATE("update"),
+    UPDATE,
     /** To a newer series. */
-    UPGRADE("upgrade"),
+    UPGRADE,
     /** To an older version. */
-    DOWNGRADE("downgrade");
-
-    private final String label;
-
-    Change(String label) {
-        this.label = label;
-    }
-
-    public String label() {
-        return label;
-    }
+    DOWNGRADE;
 
     /** Classifies a version change. The first {@code seriesParts} numbers identify a series. */
     public static Change of(Version from, Version to, int seriesParts) {
         int c = to.compareTo(from);
         if (c == 0) {
-            return NONE;
+            return NONE
         }
         if (c < 0) {
-            return DOWNGRADE;
+            return DOWNGRADE
         }
-        return from.sameSeries(to, seriesParts) ? UPDATE : UPGRADE;
+        return from.sameSeries(to, seriesParts) ? UPDATE : UPGRADE
     }
 }

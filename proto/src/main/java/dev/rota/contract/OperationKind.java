@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The operations that Rota performs on a cluster. */
-public enum OperationKind {
+public enum OperationKind implements Labelled {
     UPGRADE,
     ROLLBACK,
     RESTORE,
@@ -18,13 +18,8 @@ public enum OperationKind {
     RECONFIGURE,
     BACKUP;
 
-    /** The name in scripts, scopes, replies and the journal. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     public static Optional<OperationKind> of(String label) {
-        return Arrays.stream(values()).filter(k -> k.label().equals(label)).findFirst();
+        return Labelled.find(values(), label);
     }
 
     /** Whether windows and freezes can apply to it. */

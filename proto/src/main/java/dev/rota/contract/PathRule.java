@@ -29,52 +29,30 @@ public record PathRule(
     }
 
     /** Kinds of path rules; the label is the word in the recipe. */
-    public enum Kind {
+    public enum Kind implements Labelled {
         /** Any release to any later one. */
-        DIRECT("direct"),
+        DIRECT,
         /** Directly to the target; soft only between consecutive releases. */
-        CONSECUTIVE_FOR_SOFT("consecutive-for-soft"),
+        CONSECUTIVE_FOR_SOFT,
         /** Every intermediate release is installed. */
-        EVERY_RELEASE("every-release"),
+        EVERY_RELEASE,
         /** The newest release of each major version is installed, starting with the current major. */
-        EVERY_MAJOR("every-major"),
+        EVERY_MAJOR,
         /** Directly to the target, running every intermediate migration. */
-        CHAIN_MIGRATIONS("chain-migrations");
-
-        private final String label;
-
-        Kind(String label) {
-            this.label = label;
-        }
-
-        public String label() {
-            return label;
-        }
+        CHAIN_MIGRATIONS;
 
         public static Kind of(String label) {
-            return Arrays.stream(values())
-                    .filter(kind -> kind.label.equals(label))
-                    .findFirst()
+            return Labelled.find(values(), label)
                     .orElse(DIRECT);
         }
     }
 
     /** What counts as one step. */
-    public enum By {
+    public enum By implements Labelled {
         /** Each release. */
-        RELEASE("release"),
+        RELEASE,
         /** Each series; within one any release follows any other. */
-        SERIES("series");
-
-        private final String label;
-
-        By(String label) {
-            this.label = label;
-        }
-
-        public String label() {
-            return label;
-        }
+        SERIES
     }
 
     /**

@@ -3,7 +3,7 @@ package dev.rota.contract;
 import java.util.Locale;
 
 /** The requested proxy state of a server or a whole service. */
-public enum ProxyState {
+public enum ProxyState implements Labelled {
     /** No new requests or sessions, not even from sticky clients; those in progress may finish. */
     DRAIN,
     /** In service. */
@@ -11,10 +11,5 @@ public enum ProxyState {
     /** Out of service. Clients get the maintenance page if no other server is available. */
     MAINTENANCE,
     /** Changes nothing, and fails unless the server is in service. Only for haproxy. */
-    CHECK;
-
-    /** The word in the recipe file. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
-    }
+    CHECK
 }

@@ -17,7 +17,7 @@ public record RehearsalSpec(
         List<Mount> mounts,
         List<String> hosts,
         Map<Stage, PhaseSpec> stages) {
-    public enum Stage {
+    public enum Stage implements Labelled {
         STAGE(Phase.STAGE),
         BACKUP(Phase.BACKUP),
         RESTORE(Phase.RESTORE),
@@ -46,11 +46,6 @@ public record RehearsalSpec(
         /** The phase whose rules apply to its actions. */
         public Phase phase() {
             return phase;
-        }
-
-        /** The key in recipes, and the word in reports. */
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
         }
 
         /** Whether its commands print a listing. */

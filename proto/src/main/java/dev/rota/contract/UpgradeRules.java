@@ -115,44 +115,24 @@ public record UpgradeRules(
     }
 
     /** When a manual step is due. */
-    public enum Due {
+    public enum Due implements Labelled {
         /** Before the first node is touched. */
-        START("start"),
+        START,
         /** In a full stop, when no node runs; otherwise as {@link #START}. */
-        STOPPED("stopped"),
+        STOPPED,
         /** In a full stop, when the new release is installed and no node runs yet; otherwise as {@link #START}. */
-        INSTALLED("installed"),
+        INSTALLED,
         /** When all nodes run the new release. */
-        END("end");
-
-        private final String label;
-
-        Due(String label) {
-            this.label = label;
-        }
-
-        public String label() {
-            return label;
-        }
+        END
     }
 
     /** How a full stop of the whole cluster is done. */
-    public enum FullStop {
+    public enum FullStop implements Labelled {
         /** Stops all nodes, changes them, and starts them in reverse order. */
-        STOP_ALL("stop-all"),
+        STOP_ALL,
         /** All nodes but one leave. That one is stopped, upgraded and started; the others are then upgraded and join it. */
-        SHRINK("shrink"),
+        SHRINK,
         /** As {@link #STOP_ALL}, but the node that stopped last starts alone although the product has a quorum. */
-        MASTER_FIRST("master-first");
-
-        private final String label;
-
-        FullStop(String label) {
-            this.label = label;
-        }
-
-        public String label() {
-            return label;
-        }
+        MASTER_FIRST
     }
 }

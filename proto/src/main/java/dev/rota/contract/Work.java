@@ -7,9 +7,6 @@ import java.util.Optional;
 
 /** What an action does; every kind is safe to repeat. All strings are templates ({@link Template}). */
 public sealed interface Work {
-    /** The word in the recipe file. */
-    String kind();
-
     /** The kind and its main argument, for messages ("unpack ${artifact.file}"). */
     String describe();
 
@@ -69,11 +66,6 @@ public sealed interface Work {
             Optional<String> log)
             implements Work {
         @Override
-        public String kind() {
-            return "run";
-        }
-
-        @Override
         public String describe() {
             return "run " + command.get(0);
         }
@@ -100,11 +92,6 @@ public sealed interface Work {
     /** Fetches the release's artifact from the coordinator: resumable, size and SHA-256 checked, kept as {@code ${artifact.file}}. */
     record Fetch() implements Work {
         @Override
-        public String kind() {
-            return "fetch";
-        }
-
-        @Override
         public String describe() {
             return "fetch artifact";
         }
@@ -122,11 +109,6 @@ public sealed interface Work {
 
     /** Unpacks an archive into a directory that appears atomically. Writes the artifact's digest to {@code .rota-artifact}. */
     record Unpack(String from, String to) implements Work {
-        @Override
-        public String kind() {
-            return "unpack";
-        }
-
         @Override
         public String describe() {
             return "unpack " + from;
@@ -158,11 +140,6 @@ public sealed interface Work {
         }
 
         @Override
-        public String kind() {
-            return "package";
-        }
-
-        @Override
         public String describe() {
             return operation.name().toLowerCase(Locale.ROOT) + " package " + name;
         }
@@ -181,11 +158,6 @@ public sealed interface Work {
     /** Points a symbolic link at a target, atomically; the old target is kept as {@code <link>.previous}. */
     record Link(String link, String target) implements Work {
         @Override
-        public String kind() {
-            return "link";
-        }
-
-        @Override
         public String describe() {
             return "link " + link;
         }
@@ -203,11 +175,6 @@ public sealed interface Work {
 
     /** Copies a file or a directory tree; the target appears atomically. */
     record Copy(String from, String to) implements Work {
-        @Override
-        public String kind() {
-            return "copy";
-        }
-
         @Override
         public String describe() {
             return "copy " + from;
@@ -230,11 +197,6 @@ public sealed interface Work {
      */
     record Archive(List<String> paths, String to) implements Work {
         @Override
-        public String kind() {
-            return "archive";
-        }
-
-        @Override
         public String describe() {
             return "archive " + String.join(", ", paths);
         }
@@ -253,11 +215,6 @@ public sealed interface Work {
     /** Restores what {@link Archive} saved, after checking its digest. */
     record Restore(String from, String to) implements Work {
         @Override
-        public String kind() {
-            return "restore";
-        }
-
-        @Override
         public String describe() {
             return "restore " + from;
         }
@@ -275,11 +232,6 @@ public sealed interface Work {
 
     /** Removes files or directories. If {@code keep} is positive, that many of a directory's newest entries remain. */
     record Remove(List<String> paths, int keep) implements Work {
-        @Override
-        public String kind() {
-            return "remove";
-        }
-
         @Override
         public String describe() {
             return "remove " + String.join(", ", paths);
@@ -316,11 +268,6 @@ public sealed interface Work {
             STOP,
             /** Makes a unit apply changes without an interruption; only for units that support reloading. */
             RELOAD
-        }
-
-        @Override
-        public String kind() {
-            return "service";
         }
 
         @Override
@@ -373,11 +320,6 @@ public sealed interface Work {
         }
 
         @Override
-        public String kind() {
-            return "proxy";
-        }
-
-        @Override
         public String describe() {
             return "haproxy: " + state.label() + " " + backend
                     + server.map(name -> "/" + name).orElse("");
@@ -410,11 +352,6 @@ public sealed interface Work {
     record Nginx(String file, Optional<String> server, Optional<String> page, List<String> program, ProxyState state)
             implements Work {
         @Override
-        public String kind() {
-            return "proxy";
-        }
-
-        @Override
         public String describe() {
             return "nginx: " + state.label() + " " + server.orElse(file);
         }
@@ -441,11 +378,6 @@ public sealed interface Work {
             List<String> reject)
             implements Work {
         @Override
-        public String kind() {
-            return "http";
-        }
-
-        @Override
         public String describe() {
             return "http " + method + " " + url;
         }
@@ -470,11 +402,6 @@ public sealed interface Work {
 
     /** Does no work; the action only waits for its {@code until} conditions. */
     record Wait() implements Work {
-        @Override
-        public String kind() {
-            return "wait";
-        }
-
         @Override
         public String describe() {
             return "wait";

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain;
 
 import dev.rota.contract.StepCode;
-import dev.rota.internal.Labelled;
+import dev.rota.contract.Labelled;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -51,8 +51,4 @@ public record TurnCommands(SortedMap<Phase, String> names) {
         return of(phase -> kept.test(phase) ? name(phase) : "");
     }
 
-    /** These commands, and those of {@code others} for the remaining phases. */
-    public TurnCommands or(TurnCommands others) {
-        return of(phase -> names.getOrDefault(phase, others.name(phase)));
-    }
 }

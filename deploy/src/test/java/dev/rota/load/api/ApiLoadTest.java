@@ -89,7 +89,8 @@ class ApiLoadTest {
     @Test
     void aServerThatIsNotThereIsAFailure() throws InterruptedException {
         server.stop(0);
-        await().until(() -> doubtful.get() > 0);
+        // The first failures may be those of a request that was cut off, and of the connection that was open.
+        await().until(() -> doubtful.get() > 2);
         assertThat(load.stop().failures())
                 .hasKeySatisfying(new org.assertj.core.api.Condition<>(
                         kind -> kind.contains("ConnectException"), "a refused connection"));

@@ -2,7 +2,7 @@ package dev.rota.coordinator.notes;
 
 import dev.rota.coordinator.notes.action.OperatorAction;
 import dev.rota.coordinator.notes.sql.SqlBlock;
-import dev.rota.internal.Labelled;
+import dev.rota.contract.Labelled;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.audit;
 
-import dev.rota.internal.Labelled;
+import dev.rota.contract.Labelled;
 import java.time.Instant;
 import java.util.List;
 

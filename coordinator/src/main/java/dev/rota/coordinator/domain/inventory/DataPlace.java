@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
-import dev.rota.internal.Labelled;
+import dev.rota.contract.Labelled;
 
 /**
  * One place where an application keeps data, such as a directory, a database or a bucket.

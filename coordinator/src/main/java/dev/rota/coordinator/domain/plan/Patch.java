@@ -2,7 +2,7 @@ package dev.rota.coordinator.domain.plan;
 
 import dev.rota.contract.OperationKind;
 import dev.rota.contract.Phase;
-import dev.rota.internal.Labelled;
+import dev.rota.contract.Labelled;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;

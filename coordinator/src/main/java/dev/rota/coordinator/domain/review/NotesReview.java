@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.review;
 
 import dev.rota.contract.Version;
-import dev.rota.internal.Labelled;
+import dev.rota.contract.Labelled;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;

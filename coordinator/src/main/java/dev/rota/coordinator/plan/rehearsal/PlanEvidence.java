@@ -14,7 +14,7 @@ import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Verdict;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.internal.Labelled;
+import dev.rota.contract.Labelled;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.rota.internal;
+package dev.rota.contract;
 
 import java.util.Arrays;
 import java.util.Locale;
