@@ -48,7 +48,7 @@ pack() {
 # Each of these functions runs in an empty directory, and writes the file $1 last.
 
 record_recipes() {
-    recorder proto dev.rota.contract.ContractRecorder
+    recorder proto dev.rota.contract.loader.ContractRecorder
     keep recipes.txt "proto/$recordings/recipes.txt"
     cd recipes
     pack "$1" ./*

@@ -1,4 +1,4 @@
-@import dev.rota.contract.Text
+@import dev.rota.contract.text.Text
 @import dev.rota.coordinator.web.view.Incidents
 @import dev.rota.wire.operator.v1.Rollout
 @import static dev.rota.coordinator.web.view.Formats.*

@@ -33,7 +33,8 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(
                     "dev.rota.agent.step..",
-                    "dev.rota.contract",
+                    "dev.rota.contract.protocol",
+                    "dev.rota.contract.text",
                     "java.lang",
                     "java.lang.runtime",
                     "java.lang.invoke",

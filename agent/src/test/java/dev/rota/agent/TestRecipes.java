@@ -1,7 +1,7 @@
 package dev.rota.agent;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RecipeLoader;
+import dev.rota.contract.loader.RecipeLoader;
+import dev.rota.contract.recipe.Recipe;
 
 /** Recipes for tests. */
 public final class TestRecipes {

@@ -23,14 +23,13 @@ import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.text.Labelled;
 import dev.rota.coordinator.ledger.WithCoordinatorState;
 import dev.rota.coordinator.rollout.state.WithRolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.service.OperatorWiring;
 import dev.rota.input.EncodedText;
 import dev.rota.internal.CopyFacts;
-import dev.rota.contract.Labelled;
 import dev.rota.internal.Markup;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.internal.release.ImageNames;
@@ -92,7 +91,13 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat(resideInAnyPackage(CORE)
                     .or(resideInAnyPackage(
-                            "dev.rota.contract",
+                            "dev.rota.contract.action",
+                            "dev.rota.contract.artifact",
+                            "dev.rota.contract.protocol",
+                            "dev.rota.contract.recipe",
+                            "dev.rota.contract.template",
+                            "dev.rota.contract.text",
+                            "dev.rota.contract.version",
                             "dev.rota.internal.census",
                             "java.lang",
                             "java.lang.invoke",
@@ -110,7 +115,6 @@ class ArchitectureTest {
                             CopyFacts.class,
                             ImageNames.class,
                             ImageTag.class,
-                            ComposeProducts.class,
                             PlanOption.class,
                             Markup.class))
                     .or(belongToAnyOf(EncodedText.class, Labelled.class))
@@ -174,7 +178,7 @@ class ArchitectureTest {
             .resideInAnyPackage(CORE)
             .should()
             .dependOnClassesThat()
-            .haveNameMatching("dev\\.rota\\.contract\\.(Recipes|RecipeLoader)");
+            .haveNameMatching("dev\\.rota\\.contract\\.loader\\.(Recipes|RecipeLoader)");
 
     @ArchTest
     static final ArchRule theCoreHasNoClockAndNoChance = noClasses()

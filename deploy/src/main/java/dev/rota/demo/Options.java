@@ -1,7 +1,7 @@
 package dev.rota.demo;
 
+import dev.rota.contract.text.Labelled;
 import dev.rota.demo.ejabberd.PackagedSetup;
-import dev.rota.contract.Labelled;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

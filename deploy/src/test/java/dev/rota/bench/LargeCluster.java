@@ -3,7 +3,7 @@ package dev.rota.bench;
 import dev.rota.bench.fleet.Fleet;
 import dev.rota.bench.fleet.Identities;
 import dev.rota.bench.fleet.SimulatedCluster;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.rota.bench;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.notes.NotesReader;
 import dev.rota.coordinator.notes.RecipePhrases;
 import dev.rota.coordinator.notes.language.Assumptions;

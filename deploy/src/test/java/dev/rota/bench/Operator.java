@@ -2,7 +2,7 @@ package dev.rota.bench;
 
 import com.google.protobuf.ByteString;
 import dev.rota.bench.fleet.Identities;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.security.Credentials;
 import dev.rota.demo.Until;
 import dev.rota.wire.operator.v1.AddReleaseRequest;

@@ -3,10 +3,10 @@ package dev.rota.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.demo.Harness;
 import dev.rota.demo.Points;
 import dev.rota.demo.UsageException;

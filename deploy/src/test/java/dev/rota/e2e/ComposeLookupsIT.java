@@ -3,7 +3,7 @@ package dev.rota.e2e;
 import static dev.rota.e2e.ComposeSite.FIRST;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

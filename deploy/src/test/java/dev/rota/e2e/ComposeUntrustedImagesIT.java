@@ -6,7 +6,7 @@ import static dev.rota.e2e.StandinScene.ENDED_BADLY;
 import static dev.rota.e2e.StandinScene.REFUSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

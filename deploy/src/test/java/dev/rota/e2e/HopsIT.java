@@ -3,7 +3,7 @@ package dev.rota.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.demo.Json;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.Unavailable;

@@ -3,7 +3,7 @@ package dev.rota.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.standin.MariaDb;
 import dev.rota.demo.standin.Postgres;

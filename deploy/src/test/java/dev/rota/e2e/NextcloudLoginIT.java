@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.demo.Processes.Outcome;
 import java.io.IOException;
 import java.net.InetAddress;

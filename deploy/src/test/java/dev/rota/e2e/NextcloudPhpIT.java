@@ -2,7 +2,7 @@ package dev.rota.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.demo.Processes;
 import java.io.IOException;
 import java.nio.file.Files;

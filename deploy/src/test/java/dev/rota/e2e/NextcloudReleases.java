@@ -3,7 +3,7 @@ package dev.rota.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.demo.Json;
 import dev.rota.demo.Processes.Outcome;
 import dev.rota.demo.Unavailable;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.demo.Json;
 import dev.rota.demo.Network;
 import dev.rota.demo.Processes.Outcome;

@@ -3,8 +3,8 @@ package dev.rota.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.demo.Ports;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Site;

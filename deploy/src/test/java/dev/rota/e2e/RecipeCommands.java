@@ -1,16 +1,16 @@
 package dev.rota.e2e;
 
-import dev.rota.contract.CensusQuery;
-import dev.rota.contract.Condition;
-import dev.rota.contract.Parameter;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RecipeLoader;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Template;
-import dev.rota.contract.Values;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.CensusQuery;
+import dev.rota.contract.action.Condition;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.loader.RecipeLoader;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Parameter;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.template.Template;
+import dev.rota.contract.template.Values;
 import dev.rota.demo.Ports;
 import dev.rota.demo.Processes;
 import dev.rota.demo.Site;

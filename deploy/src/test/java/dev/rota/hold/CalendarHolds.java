@@ -1,6 +1,6 @@
 package dev.rota.hold;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.calendar.Timetable;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.calendar.Calendar;

@@ -2,7 +2,7 @@ package dev.rota.hold;
 
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.rollout.ExplanationView;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;

@@ -1,7 +1,7 @@
 package dev.rota.hold;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
 import dev.rota.coordinator.domain.monitoring.BlockerResult;
 import dev.rota.coordinator.domain.monitoring.CensusBaseline;

@@ -2,8 +2,8 @@ package dev.rota.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import java.io.IOException;

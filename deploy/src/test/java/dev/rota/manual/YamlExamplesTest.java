@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.SettingsLoader;
-import dev.rota.contract.RecipeLoader;
+import dev.rota.contract.loader.RecipeLoader;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import java.io.IOException;

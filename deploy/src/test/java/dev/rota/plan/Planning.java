@@ -2,10 +2,10 @@ package dev.rota.plan;
 
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.plan.PlanView;
-import dev.rota.contract.Digest;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.text.Digest;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;

@@ -2,9 +2,9 @@ package dev.rota.sample;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 

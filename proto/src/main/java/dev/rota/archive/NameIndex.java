@@ -2,7 +2,7 @@ package dev.rota.archive;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.List;

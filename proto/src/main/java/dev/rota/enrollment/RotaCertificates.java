@@ -1,6 +1,6 @@
 package dev.rota.enrollment;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.rota.file;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

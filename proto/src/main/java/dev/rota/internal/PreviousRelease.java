@@ -1,6 +1,6 @@
 package dev.rota.internal;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 
 /** The one earlier release of Rota that this one runs beside. */
 public final class PreviousRelease {

@@ -25,7 +25,7 @@ import static dev.rota.option.Usage.inRoutineTurns;
 import static dev.rota.option.Usage.inTurns;
 import static dev.rota.option.Usage.onClusters;
 
-import dev.rota.contract.ClusterLimits;
+import dev.rota.contract.protocol.ClusterLimits;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequestOrBuilder;

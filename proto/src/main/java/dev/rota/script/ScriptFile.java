@@ -1,6 +1,6 @@
 package dev.rota.script;
 
-import dev.rota.contract.OperationKind;
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.Problems;
 import dev.rota.contract.yaml.YamlDocument;

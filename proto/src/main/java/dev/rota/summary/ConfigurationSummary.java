@@ -1,6 +1,6 @@
 package dev.rota.summary;
 
-import dev.rota.contract.Activation;
+import dev.rota.contract.protocol.Activation;
 import dev.rota.wire.operator.v1.ConfigurationChange;
 import dev.rota.wire.operator.v1.ConfigurationOutcome;
 import dev.rota.wire.operator.v1.Plan;

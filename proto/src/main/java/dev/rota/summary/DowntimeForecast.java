@@ -1,6 +1,6 @@
 package dev.rota.summary;
 
-import dev.rota.contract.Activation;
+import dev.rota.contract.protocol.Activation;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Lane;

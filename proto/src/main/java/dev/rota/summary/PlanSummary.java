@@ -1,8 +1,8 @@
 package dev.rota.summary;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Phase;
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.ComposeProducts;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.FailurePolicy;

@@ -1,7 +1,7 @@
 package dev.rota.summary;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.RollbackClaim;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.RollbackClaim;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Plan;

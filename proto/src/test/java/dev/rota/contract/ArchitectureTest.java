@@ -32,7 +32,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule CONTRACT_DEPENDS_ON_JAVA_ONLY = ArchRuleDefinition.classes()
             .that()
-            .resideInAPackage("dev.rota.contract")
+            .resideOutsideOfPackage("dev.rota.contract.yaml")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(

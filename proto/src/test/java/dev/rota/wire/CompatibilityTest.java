@@ -49,7 +49,7 @@ class CompatibilityTest {
 
     /** The archive holds the golden descriptors of that commit, and is never rewritten. */
     @ParameterizedTest
-    @MethodSource("dev.rota.contract.ReleasedContractTest#releases")
+    @MethodSource("dev.rota.contract.loader.ReleasedContractTest#releases")
     void theContractsOfAReleaseStillHold(String release) throws IOException {
         List<FileDescriptor> current = WireFiles.all();
         try (FileSystem zip =

@@ -3,7 +3,7 @@ package dev.rota.agent.action;
 import dev.rota.agent.action.api.Action;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Work;
 
 /** A no-op action, used to wait for its {@code until} conditions. */
 final class WaitAction implements Action<Work.Wait> {

@@ -7,7 +7,7 @@ import dev.rota.agent.app.setup.MountQuestion;
 import dev.rota.agent.config.NodeFile;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.link.AdminClient;
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.recipe.ComposeProducts;
 import dev.rota.enrollment.EnrollmentException;
 import dev.rota.enrollment.IdentityFiles;
 import dev.rota.enrollment.LocalHost;

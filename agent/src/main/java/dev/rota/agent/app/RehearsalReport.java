@@ -2,7 +2,7 @@ package dev.rota.agent.app;
 
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import dev.rota.summary.RehearsalSummary;
 import dev.rota.wire.agent.v1.RehearsalAnswer;
 import dev.rota.wire.agent.v1.RehearsalOutcome;

@@ -10,7 +10,7 @@ import dev.rota.agent.job.NodeParameters;
 import dev.rota.agent.job.StepTargets;
 import dev.rota.agent.link.CertificateRenewal;
 import dev.rota.agent.link.TlsChannels;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.enrollment.IdentityFiles;
 import dev.rota.file.DurableFiles;
 import dev.rota.internal.DaemonThreads;

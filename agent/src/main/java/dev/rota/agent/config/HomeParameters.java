@@ -1,9 +1,9 @@
 package dev.rota.agent.config;
 
 import dev.rota.agent.exec.RunAs;
-import dev.rota.contract.Parameter;
-import dev.rota.contract.Parameters;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.Parameter;
+import dev.rota.contract.recipe.Parameters;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.yaml.Problems;
 import java.io.IOException;
 import java.util.LinkedHashMap;

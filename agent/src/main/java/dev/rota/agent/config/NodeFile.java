@@ -1,6 +1,6 @@
 package dev.rota.agent.config;
 
-import dev.rota.contract.Compose;
+import dev.rota.contract.recipe.Compose;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.input.YamlFiles;

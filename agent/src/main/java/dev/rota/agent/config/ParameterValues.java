@@ -1,6 +1,6 @@
 package dev.rota.agent.config;
 
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;
 import dev.rota.input.InputFiles;

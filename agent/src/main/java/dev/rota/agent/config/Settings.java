@@ -1,10 +1,10 @@
 package dev.rota.agent.config;
 
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
-import dev.rota.contract.Compose;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Template;
-import dev.rota.contract.Values;
+import dev.rota.contract.recipe.Compose;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.template.Template;
+import dev.rota.contract.template.Values;
 import dev.rota.internal.CommandDefinition;
 import java.nio.file.Path;
 import java.util.List;

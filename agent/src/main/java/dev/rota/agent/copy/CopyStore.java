@@ -11,7 +11,7 @@ import dev.rota.agent.action.archive.BackupVerifier;
 import dev.rota.agent.config.CopySettings;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import dev.rota.enrollment.LocalHost;
 import dev.rota.file.DurableFiles;
 import dev.rota.internal.restic.Restic;

@@ -1,6 +1,6 @@
 package dev.rota.agent.exec;
 
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

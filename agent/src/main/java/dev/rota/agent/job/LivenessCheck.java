@@ -2,7 +2,7 @@ package dev.rota.agent.job;
 
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.observe.ConditionEvaluator;
-import dev.rota.contract.Condition;
+import dev.rota.contract.action.Condition;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.rota.agent.job;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Values;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.template.Values;
 import dev.rota.wire.agent.v1.RunStep;
 import java.io.IOException;
 import java.util.Arrays;

@@ -7,7 +7,7 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.ReplacedDataLock;
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import dev.rota.file.DurableFiles;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Backup;

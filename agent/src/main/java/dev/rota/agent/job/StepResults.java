@@ -5,7 +5,7 @@ import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.Outcome;
 import dev.rota.agent.step.StepMeasurements;
 import dev.rota.agent.step.Verdict;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepOutcome;

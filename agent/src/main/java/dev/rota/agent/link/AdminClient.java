@@ -1,6 +1,6 @@
 package dev.rota.agent.link;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.enrollment.Enrollment;
 import dev.rota.enrollment.IdentityFiles;
 import dev.rota.enrollment.LeaderCalls;

@@ -2,7 +2,7 @@ package dev.rota.agent.link;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactSource;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.ArtifactChunk;
 import dev.rota.wire.agent.v1.FetchArtifactRequest;

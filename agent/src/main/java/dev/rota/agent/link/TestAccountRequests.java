@@ -6,7 +6,7 @@ import dev.rota.agent.action.account.TestAccount;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.secret.KnownSecrets;
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import dev.rota.wire.agent.v1.ChangeTestAccount;
 import dev.rota.wire.agent.v1.TestAccountResult;
 import java.io.IOException;

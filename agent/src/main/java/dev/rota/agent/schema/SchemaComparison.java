@@ -1,6 +1,6 @@
 package dev.rota.agent.schema;
 
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import dev.rota.wire.agent.v1.SchemaChange;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.rota.agent.step;
 
-import dev.rota.contract.StepCode;
-import dev.rota.contract.Text;
+import dev.rota.contract.protocol.StepCode;
+import dev.rota.contract.text.Text;
 
 /**
  * A step's outcome with its cause and output.

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.contract.StepCode;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.protocol.StepCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

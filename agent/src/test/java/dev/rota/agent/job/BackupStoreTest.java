@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Progress;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.file.Digests;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.RunStep;

@@ -16,7 +16,7 @@ import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.internal.ConfigurationFacts;
 import dev.rota.wire.agent.v1.ConfigurationReport;
 import dev.rota.wire.agent.v1.RunStep;

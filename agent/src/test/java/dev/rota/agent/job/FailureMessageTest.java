@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.rota.contract.RecipeLoader;
+import dev.rota.contract.loader.RecipeLoader;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.Signals;
 import dev.rota.agent.job.store.TermStore;
-import dev.rota.contract.Values;
+import dev.rota.contract.template.Values;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepOutcome;

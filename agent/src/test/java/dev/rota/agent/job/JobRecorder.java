@@ -2,7 +2,7 @@ package dev.rota.agent.job;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.contract.RecipeLoader;
+import dev.rota.contract.loader.RecipeLoader;
 import dev.rota.wire.agent.v1.RunStep;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.contract.Digest;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
+import dev.rota.contract.text.Digest;
 import dev.rota.wire.agent.v1.Artifact;
 import dev.rota.wire.agent.v1.ListModules;
 import dev.rota.wire.agent.v1.Module;

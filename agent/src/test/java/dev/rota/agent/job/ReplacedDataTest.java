@@ -8,7 +8,7 @@ import dev.rota.agent.TestRecipes;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.replaced.ReplacedDataRequests;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.BackupList;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.TestRecipes;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.contract.BackupResult;
-import dev.rota.contract.Values;
+import dev.rota.contract.protocol.BackupResult;
+import dev.rota.contract.template.Values;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepResult;

@@ -5,7 +5,7 @@ import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.job.store.TermStore;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.internal.CommandDefinition;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepId;

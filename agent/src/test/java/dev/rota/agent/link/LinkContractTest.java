@@ -12,7 +12,7 @@ import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.TermStore;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.internal.KnownCoordinators;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.Artifact;

@@ -2,7 +2,7 @@ package dev.rota.agent.step;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,8 +2,8 @@ package dev.rota.cli.client;
 
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Text;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.text.Text;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusException;

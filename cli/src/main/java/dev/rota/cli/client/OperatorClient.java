@@ -1,7 +1,7 @@
 package dev.rota.cli.client;
 
 import dev.rota.cli.exit.CommandFailure;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.internal.PreviousRelease;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;

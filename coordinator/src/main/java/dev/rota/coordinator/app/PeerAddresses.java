@@ -1,6 +1,6 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.coordinator.app.recovery.ConfigurationCopy;
 import dev.rota.coordinator.config.CoordinatorConfig;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.artifact;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.port.ArtifactStore.Upload;
 import dev.rota.coordinator.port.DigestMismatchException;

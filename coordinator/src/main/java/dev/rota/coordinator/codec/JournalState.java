@@ -2,8 +2,8 @@ package dev.rota.coordinator.codec;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.rota.contract.Digest;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.config;
 
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.coordinator.domain.access.CertificateOwners;
 import dev.rota.coordinator.domain.data.CopyPolicy;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.config;
 
-import dev.rota.contract.ClusterLimits;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.ClusterLimits;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.yaml.Nearest;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.config;
 
-import dev.rota.contract.Template;
+import dev.rota.contract.template.Template;
 import dev.rota.contract.yaml.Nearest;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;

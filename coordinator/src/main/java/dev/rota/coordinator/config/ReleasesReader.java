@@ -1,7 +1,7 @@
 package dev.rota.coordinator.config;
 
 import com.google.protobuf.ByteString;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.contract.yaml.Units;
 import dev.rota.contract.yaml.YamlMap;
 import dev.rota.contract.yaml.YamlNode;

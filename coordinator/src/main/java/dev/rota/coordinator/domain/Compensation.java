@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumSet;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain;
 
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
 import java.util.Optional;
 
 /** The rollout mode: soft (node by node) or full stop. */

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 
 /**
  * Identity of a step: one phase on one node in one rollout, by attempt.

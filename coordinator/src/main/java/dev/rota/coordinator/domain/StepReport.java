@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain;
 
-import dev.rota.contract.StepCode;
-import dev.rota.contract.Labelled;
+import dev.rota.contract.protocol.StepCode;
+import dev.rota.contract.text.Labelled;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -50,5 +50,4 @@ public record TurnCommands(SortedMap<Phase, String> names) {
     public TurnCommands only(Predicate<Phase> kept) {
         return of(phase -> kept.test(phase) ? name(phase) : "");
     }
-
 }

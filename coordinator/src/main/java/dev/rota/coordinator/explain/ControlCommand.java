@@ -1,7 +1,7 @@
 package dev.rota.coordinator.explain;
 
+import dev.rota.contract.text.Labelled;
 import dev.rota.coordinator.rollout.state.RolloutState;
-import dev.rota.contract.Labelled;
 import java.util.Optional;
 
 /** The subcommands of {@code rota rollouts} that answer a wait. */

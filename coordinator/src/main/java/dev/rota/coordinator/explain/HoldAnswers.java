@@ -1,6 +1,6 @@
 package dev.rota.coordinator.explain;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.explain;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import java.util.List;
 
 /**

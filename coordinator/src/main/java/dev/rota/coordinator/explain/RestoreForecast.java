@@ -1,7 +1,7 @@
 package dev.rota.coordinator.explain;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.ComposeProducts;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Operation;

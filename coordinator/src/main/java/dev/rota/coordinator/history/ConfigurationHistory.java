@@ -1,7 +1,7 @@
 package dev.rota.coordinator.history;
 
 import com.google.common.collect.Lists;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.ObservedConfiguration;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.history;
 
 import com.google.common.collect.Lists;
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.RolloutState;

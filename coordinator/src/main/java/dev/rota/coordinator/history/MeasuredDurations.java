@@ -1,8 +1,8 @@
 package dev.rota.coordinator.history;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Patch;

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.history;
 
-import dev.rota.contract.Change;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.UpgradeRules.Hazard;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.recipe.UpgradeRules.Hazard;
+import dev.rota.contract.version.Change;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.Release;

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.history;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.RollbackClaim;
-import dev.rota.contract.UpgradeRules.FullStop;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.protocol.RollbackClaim;
+import dev.rota.contract.recipe.UpgradeRules.FullStop;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;

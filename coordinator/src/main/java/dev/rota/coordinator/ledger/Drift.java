@@ -1,6 +1,6 @@
 package dev.rota.coordinator.ledger;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.ledger;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.FailedVersion;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.rollout.state.RolloutState;

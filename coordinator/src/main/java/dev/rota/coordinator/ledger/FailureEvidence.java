@@ -1,8 +1,8 @@
 package dev.rota.coordinator.ledger;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.StepCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.StepCode;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.catalogue.HopFailure;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.ledger;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.rollout.cluster.FinalizeRules;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.ledger;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import java.util.Collection;

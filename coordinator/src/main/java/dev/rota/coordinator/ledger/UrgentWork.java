@@ -1,6 +1,6 @@
 package dev.rota.coordinator.ledger;
 
-import dev.rota.contract.OperationKind;
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.Plan;

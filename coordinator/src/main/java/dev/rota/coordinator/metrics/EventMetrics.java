@@ -1,6 +1,6 @@
 package dev.rota.coordinator.metrics;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.port.Measurements;
 import io.prometheus.metrics.core.metrics.Counter;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.contract.Availability;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Availability;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;

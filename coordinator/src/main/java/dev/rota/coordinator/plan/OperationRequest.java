@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.plan.Patch.Reboot;
 import java.util.Collections;
 import java.util.List;

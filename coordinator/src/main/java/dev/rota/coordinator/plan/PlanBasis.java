@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.contract.Digest;
-import dev.rota.contract.Version;
+import dev.rota.contract.text.Digest;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;

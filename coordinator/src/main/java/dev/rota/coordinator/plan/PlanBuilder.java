@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;

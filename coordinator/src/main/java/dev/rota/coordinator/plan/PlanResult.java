@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.plan.Plan;
 
 /** A plan or a refusal. */

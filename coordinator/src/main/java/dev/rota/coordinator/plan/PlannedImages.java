@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.internal.release.ImageNames;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.inventory.BackupInventory.Mount;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Survey;

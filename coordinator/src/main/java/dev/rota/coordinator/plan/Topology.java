@@ -1,9 +1,9 @@
 package dev.rota.coordinator.plan;
 
-import dev.rota.contract.NodeRole;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.UpgradeRules;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.NodeRole;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.recipe.UpgradeRules;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeGroup;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.port;
 
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.port;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import java.time.Duration;
 

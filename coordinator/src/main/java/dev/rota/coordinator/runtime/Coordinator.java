@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;

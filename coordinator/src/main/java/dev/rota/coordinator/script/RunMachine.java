@@ -1,6 +1,6 @@
 package dev.rota.coordinator.script;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.script.CommandRun.State;
 import dev.rota.coordinator.script.RunStatus.Aborted;

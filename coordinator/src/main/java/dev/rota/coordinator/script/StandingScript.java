@@ -1,6 +1,6 @@
 package dev.rota.coordinator.script;
 
-import dev.rota.contract.OperationKind;
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
 import dev.rota.coordinator.domain.plan.RolloutOptions;

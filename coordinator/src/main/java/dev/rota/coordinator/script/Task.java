@@ -1,8 +1,8 @@
 package dev.rota.coordinator.script;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Text;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.text.Text;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.security;
 
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
 import java.util.Optional;
 
 /** An operator's permission level. Each role includes the preceding ones. */

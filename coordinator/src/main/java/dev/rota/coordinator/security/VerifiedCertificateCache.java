@@ -1,6 +1,6 @@
 package dev.rota.coordinator.security;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.net.CertificateChains;
 import dev.rota.net.TlsCredentials;
 import java.io.ByteArrayOutputStream;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.service;
 
 import com.google.protobuf.ByteString;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;

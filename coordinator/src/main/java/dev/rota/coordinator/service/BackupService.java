@@ -1,7 +1,7 @@
 package dev.rota.coordinator.service;
 
 import com.google.common.collect.Maps;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.runtime.agents.CopyMonitor;

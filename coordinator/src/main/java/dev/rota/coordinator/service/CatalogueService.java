@@ -1,9 +1,9 @@
 package dev.rota.coordinator.service;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.recipe.ComposeProducts;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.service;
 
 import com.google.protobuf.ByteString;
-import dev.rota.contract.Digest;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.notes.text.NoteBytes;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.service;
 
 import com.google.protobuf.ByteString;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.port.ArtifactStore;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.service;
 
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Text;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.rollout.state.RolloutState;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.web;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.request.Steps;
 import dev.rota.coordinator.service.OperatorApi;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.web;
 
 import com.google.protobuf.Message;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;

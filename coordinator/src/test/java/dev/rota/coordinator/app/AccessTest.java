@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import dev.rota.contract.Digest;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.access.JoinToken;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import com.google.common.collect.Maps;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.artifact.source.PublishedReleases;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.grpc.audit.AuditInterceptor;

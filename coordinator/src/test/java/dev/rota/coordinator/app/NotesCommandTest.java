@@ -2,7 +2,7 @@ package dev.rota.coordinator.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.coordinator.fixture.Golden;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jwt.JWTClaimsSet;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.wire.operator.v1.AccessControlGrpc;
 import dev.rota.wire.operator.v1.AuditEvent;
 import dev.rota.wire.operator.v1.CreateConsoleLinkRequest;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.common.util.concurrent.Futures;
 import com.google.protobuf.ByteString;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.security.Authority;
 import dev.rota.coordinator.security.Role;

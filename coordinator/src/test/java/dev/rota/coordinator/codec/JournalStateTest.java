@@ -3,7 +3,7 @@ package dev.rota.coordinator.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.monitoring.MetricGate;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;

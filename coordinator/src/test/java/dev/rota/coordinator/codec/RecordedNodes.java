@@ -1,6 +1,6 @@
 package dev.rota.coordinator.codec;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.rota.coordinator.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.domain.review.ReviewFacts;

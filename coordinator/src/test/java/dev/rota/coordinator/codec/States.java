@@ -1,8 +1,8 @@
 package dev.rota.coordinator.codec;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Version;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.contract.Digest;
-import dev.rota.contract.Phase;
-import dev.rota.contract.RecipeLoader;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.RecipeLoader;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.text.Digest;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.port.ArtifactStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

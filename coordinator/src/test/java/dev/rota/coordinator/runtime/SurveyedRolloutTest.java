@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.contract.Values;
+import dev.rota.contract.template.Values;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Installations;

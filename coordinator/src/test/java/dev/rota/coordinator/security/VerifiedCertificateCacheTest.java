@@ -3,7 +3,7 @@ package dev.rota.coordinator.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.enrollment.RotaCertificates;
 import java.io.IOException;
 import java.net.Socket;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.fixture.Golden;
 import dev.rota.coordinator.grpc.operator.OperatorHarness;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.sim;
 
 import com.google.protobuf.Timestamp;
-import dev.rota.contract.Phase;
-import dev.rota.contract.RolloutNumbers;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RolloutNumbers;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.StepKey;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.contract.GateSettings;
+import dev.rota.contract.recipe.GateSettings;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;
 import dev.rota.coordinator.fixture.Situation;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.NodeState;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim;
 
-import dev.rota.contract.Values;
+import dev.rota.contract.template.Values;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.wire.agent.v1.Hello;

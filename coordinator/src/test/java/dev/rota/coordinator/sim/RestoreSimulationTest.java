@@ -3,7 +3,7 @@ package dev.rota.coordinator.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.ledger.CoordinatorState;

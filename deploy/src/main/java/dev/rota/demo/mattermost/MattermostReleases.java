@@ -1,7 +1,7 @@
 package dev.rota.demo.mattermost;
 
 import com.google.common.io.Resources;
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Site;
 import dev.rota.demo.standin.ReleasePackage;

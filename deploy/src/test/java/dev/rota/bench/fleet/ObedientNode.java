@@ -1,8 +1,8 @@
 package dev.rota.bench.fleet;
 
 import com.google.protobuf.Timestamp;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Values;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.template.Values;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;

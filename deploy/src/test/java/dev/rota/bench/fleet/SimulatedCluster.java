@@ -1,6 +1,6 @@
 package dev.rota.bench.fleet;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepResult;

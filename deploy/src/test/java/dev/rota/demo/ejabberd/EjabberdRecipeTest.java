@@ -3,10 +3,10 @@ package dev.rota.demo.ejabberd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RecipeLoader;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.RecipeLoader;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

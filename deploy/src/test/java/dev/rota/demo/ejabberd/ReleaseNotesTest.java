@@ -2,8 +2,8 @@ package dev.rota.demo.ejabberd;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.version.Version;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

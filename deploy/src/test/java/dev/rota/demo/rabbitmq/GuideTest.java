@@ -2,7 +2,7 @@ package dev.rota.demo.rabbitmq;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.RecipeLint;
+import dev.rota.contract.loader.RecipeLint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.rota.internal.release;
 
-import dev.rota.contract.Digest;
-import dev.rota.contract.Version;
+import dev.rota.contract.text.Digest;
+import dev.rota.contract.version.Version;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;

@@ -3,7 +3,7 @@ package dev.rota.internal.release;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import com.google.gson.annotations.SerializedName;
-import dev.rota.contract.Compose;
+import dev.rota.contract.recipe.Compose;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

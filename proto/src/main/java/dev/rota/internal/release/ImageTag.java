@@ -1,6 +1,6 @@
 package dev.rota.internal.release;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;

@@ -1,9 +1,9 @@
 package dev.rota.internal.release;
 
-import dev.rota.contract.Architecture;
-import dev.rota.contract.ArtifactFormat;
-import dev.rota.contract.BundleManifest;
-import dev.rota.contract.Compose;
+import dev.rota.contract.artifact.Architecture;
+import dev.rota.contract.artifact.ArtifactFormat;
+import dev.rota.contract.artifact.BundleManifest;
+import dev.rota.contract.recipe.Compose;
 import dev.rota.input.UserPaths;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;

@@ -1,6 +1,6 @@
 package dev.rota.agent.action.account;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.enrollment.RotaCertificates;
 import dev.rota.net.PemFiles;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.rota.agent.action.api;
 
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Work;
 import java.io.IOException;
 import java.util.List;
 

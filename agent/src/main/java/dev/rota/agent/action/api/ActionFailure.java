@@ -1,6 +1,6 @@
 package dev.rota.agent.action.api;
 
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 
 /**
  * A failed action. The message is one sentence for an operator that names the subject, the actual value and the

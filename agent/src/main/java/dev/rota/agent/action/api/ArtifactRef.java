@@ -1,6 +1,6 @@
 package dev.rota.agent.action.api;
 
-import dev.rota.contract.BundleManifest;
+import dev.rota.contract.artifact.BundleManifest;
 
 /**
  * Identifies a release artifact by digest, size and file name.

@@ -1,8 +1,8 @@
 package dev.rota.agent.action.api;
 
 import dev.rota.agent.exec.CommandRunner;
-import dev.rota.contract.Compose;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.recipe.Compose;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;

@@ -1,7 +1,7 @@
 package dev.rota.agent.action.api;
 
-import dev.rota.contract.RequestHeaders;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.RequestHeaders;
+import dev.rota.contract.action.Work;
 import dev.rota.net.HttpCall;
 import dev.rota.net.ProxySettings;
 import java.io.IOException;

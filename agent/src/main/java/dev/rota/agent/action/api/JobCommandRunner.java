@@ -3,7 +3,7 @@ package dev.rota.agent.action.api;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.JobCommand;
 import dev.rota.agent.exec.JobOutput;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

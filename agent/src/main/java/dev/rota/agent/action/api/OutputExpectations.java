@@ -1,7 +1,7 @@
 package dev.rota.agent.action.api;
 
-import dev.rota.contract.StepCode;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.protocol.StepCode;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package dev.rota.agent.action.api;
 
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

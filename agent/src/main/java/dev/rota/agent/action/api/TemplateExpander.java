@@ -1,12 +1,12 @@
 package dev.rota.agent.action.api;
 
-import dev.rota.contract.ActionSpec;
-import dev.rota.contract.Condition;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Query;
-import dev.rota.contract.Substitution;
-import dev.rota.contract.Template;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.ActionSpec;
+import dev.rota.contract.action.Condition;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.action.Query;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.template.Substitution;
+import dev.rota.contract.template.Template;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

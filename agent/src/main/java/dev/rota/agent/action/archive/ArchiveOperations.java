@@ -13,7 +13,7 @@ import dev.rota.archive.EntryRules;
 import dev.rota.archive.EntrySink;
 import dev.rota.archive.RawPath;
 import dev.rota.archive.ZstdLibrary;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.file.Digests;
 import dev.rota.file.DurableFiles;
 import dev.rota.internal.DaemonThreads;

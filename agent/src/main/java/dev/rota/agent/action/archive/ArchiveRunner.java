@@ -9,7 +9,7 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.exec.WorkerProcess;
 import dev.rota.archive.ArchiveFormat;
 import dev.rota.archive.RawPath;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.exec.WorkerProcess;
 import dev.rota.archive.RawPath;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import java.io.IOException;
 import java.net.URLEncoder;
 

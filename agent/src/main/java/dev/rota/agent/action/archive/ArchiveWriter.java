@@ -6,7 +6,7 @@ import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.archive.RawPath;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.file.Digests;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;

@@ -2,8 +2,8 @@ package dev.rota.agent.action.archive;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
-import dev.rota.contract.BackupResult;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.BackupResult;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -5,7 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.archive.RawPath;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.archive.RawPath;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.security.MessageDigest;

@@ -4,7 +4,7 @@ import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.EntrySink;
 import dev.rota.archive.RawPath;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.file.Digests;
 import java.io.IOException;
 import java.io.InputStream;

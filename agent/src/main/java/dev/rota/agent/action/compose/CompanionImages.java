@@ -8,7 +8,7 @@ import static dev.rota.agent.action.compose.rule.ServiceSets.only;
 import dev.rota.agent.action.compose.host.Docker;
 import dev.rota.agent.action.compose.model.Image;
 import dev.rota.agent.action.compose.rule.ImageGroups;
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.internal.release.ImageFacts;
 import dev.rota.internal.release.ImageNames;
 import dev.rota.internal.release.ImageTag;

@@ -35,7 +35,7 @@ import dev.rota.agent.action.compose.rule.InstalledOnce;
 import dev.rota.agent.action.compose.rule.MountRules;
 import dev.rota.agent.action.compose.rule.ProjectGraph;
 import dev.rota.agent.secret.KnownSecrets;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

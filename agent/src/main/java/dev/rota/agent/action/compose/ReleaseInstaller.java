@@ -11,7 +11,7 @@ import static dev.rota.agent.action.compose.rule.ServiceSets.union;
 import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.host.ServiceRecords;
 import dev.rota.agent.action.compose.layer.LayerGuard;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.file.DurableFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -11,7 +11,7 @@ import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.Image;
 import dev.rota.agent.action.compose.model.JsonFields;
 import dev.rota.agent.action.compose.rule.ImageGroups;
-import dev.rota.contract.Compose;
+import dev.rota.contract.recipe.Compose;
 import dev.rota.internal.release.ImageNames;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

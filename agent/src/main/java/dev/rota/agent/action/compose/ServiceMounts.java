@@ -12,7 +12,7 @@ import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.rule.MountRules;
 import dev.rota.agent.action.compose.rule.ServiceKind;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.file.DurableFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.rule.MountRules;
 import dev.rota.agent.action.compose.rule.Neighbours;
 import dev.rota.agent.action.compose.rule.ServiceKind;
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

@@ -5,7 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileModes;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.file.DurableFiles;
 import dev.rota.input.InputFiles;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.rota.agent.action.configuration;
 
 import dev.rota.agent.action.api.TemplateExpander;
-import dev.rota.contract.Installation;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Values;
+import dev.rota.contract.recipe.Installation;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.template.Values;
 import dev.rota.input.EncodedText;
 import dev.rota.input.InputFiles;
 import dev.rota.secret.Redactor;

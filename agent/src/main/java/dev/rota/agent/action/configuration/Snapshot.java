@@ -1,7 +1,7 @@
 package dev.rota.agent.action.configuration;
 
 import dev.rota.agent.file.ExtendedAttributes;
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.file.DurableFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,6 +1,6 @@
 package dev.rota.agent.action.observe;
 
-import static dev.rota.contract.Text.size;
+import static dev.rota.contract.text.Text.size;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
@@ -14,9 +14,9 @@ import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.contract.Condition;
-import dev.rota.contract.Values;
-import dev.rota.contract.Version;
+import dev.rota.contract.action.Condition;
+import dev.rota.contract.template.Values;
+import dev.rota.contract.version.Version;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

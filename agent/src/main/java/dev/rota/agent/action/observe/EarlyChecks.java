@@ -2,10 +2,10 @@ package dev.rota.agent.action.observe;
 
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.contract.ActionSpec;
-import dev.rota.contract.Condition;
-import dev.rota.contract.Text;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.ActionSpec;
+import dev.rota.contract.action.Condition;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.text.Text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

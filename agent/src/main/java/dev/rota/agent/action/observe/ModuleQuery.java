@@ -3,7 +3,7 @@ package dev.rota.agent.action.observe;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.contract.Query;
+import dev.rota.contract.action.Query;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,9 +2,9 @@ package dev.rota.agent.action.observe;
 
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.host.EngineSocket;
-import dev.rota.contract.Compose;
-import dev.rota.contract.Digest;
-import dev.rota.contract.Values;
+import dev.rota.contract.recipe.Compose;
+import dev.rota.contract.template.Values;
+import dev.rota.contract.text.Digest;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLEncoder;

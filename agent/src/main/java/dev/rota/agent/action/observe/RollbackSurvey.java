@@ -1,8 +1,8 @@
 package dev.rota.agent.action.observe;
 
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.contract.Text;
-import dev.rota.contract.Version;
+import dev.rota.contract.text.Text;
+import dev.rota.contract.version.Version;
 import java.io.IOException;
 import java.util.List;
 

@@ -2,8 +2,8 @@ package dev.rota.agent.action.observe;
 
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.contract.SmokeTest;
-import dev.rota.contract.Text;
+import dev.rota.contract.action.SmokeTest;
+import dev.rota.contract.text.Text;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.JobCommandRunner;
 import dev.rota.agent.exec.JobCommand;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.rota.agent.action.packages;
 
 import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.contract.StepCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.StepCode;
+import dev.rota.contract.version.Version;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;

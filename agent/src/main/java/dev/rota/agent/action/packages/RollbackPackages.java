@@ -2,8 +2,8 @@ package dev.rota.agent.action.packages;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.StepContext;
-import dev.rota.contract.StepCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.StepCode;
+import dev.rota.contract.version.Version;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.rota.agent.action.proxy;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.OutputExpectations;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

@@ -2,8 +2,8 @@ package dev.rota.agent.action.proxy;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.HttpRequests;
-import dev.rota.contract.StepCode;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.net.HttpCall;
 import java.io.IOException;
 import java.net.URLEncoder;

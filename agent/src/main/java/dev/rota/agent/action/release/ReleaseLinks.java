@@ -2,11 +2,11 @@ package dev.rota.agent.action.release;
 
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.contract.Digest;
-import dev.rota.contract.Template;
-import dev.rota.contract.Values;
-import dev.rota.contract.Version;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.template.Template;
+import dev.rota.contract.template.Values;
+import dev.rota.contract.text.Digest;
+import dev.rota.contract.version.Version;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

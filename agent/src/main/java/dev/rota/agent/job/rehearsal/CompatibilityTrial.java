@@ -1,6 +1,6 @@
 package dev.rota.agent.job.rehearsal;
 
-import dev.rota.contract.RehearsalSpec.Stage;
+import dev.rota.contract.recipe.RehearsalSpec.Stage;
 import dev.rota.wire.agent.v1.RehearsalAnswer;
 import dev.rota.wire.agent.v1.RehearsedHop;
 import dev.rota.wire.agent.v1.SchemaChange;

@@ -7,7 +7,7 @@ import dev.rota.agent.exec.sandbox.Sandbox;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.ContextFactory;
-import dev.rota.contract.RehearsalSpec;
+import dev.rota.contract.recipe.RehearsalSpec;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

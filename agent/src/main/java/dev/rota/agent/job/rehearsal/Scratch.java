@@ -7,7 +7,7 @@ import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.file.DurableFiles;
 import dev.rota.wire.agent.v1.Artifact;
 import java.io.IOException;

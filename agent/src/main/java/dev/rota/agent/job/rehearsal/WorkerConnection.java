@@ -1,7 +1,7 @@
 package dev.rota.agent.job.rehearsal;
 
 import dev.rota.agent.action.api.FailureLine;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.internal.DaemonThreads;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.RunStep;

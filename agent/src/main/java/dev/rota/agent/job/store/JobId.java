@@ -1,6 +1,6 @@
 package dev.rota.agent.job.store;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.wire.agent.v1.StepId;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.rota.agent.job.store;
 
 import com.google.protobuf.Timestamp;
 import dev.rota.agent.action.api.DataLayout;
-import dev.rota.contract.Phase;
-import dev.rota.contract.RolloutNumbers;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RolloutNumbers;
 import dev.rota.file.DurableFiles;
 import dev.rota.wire.agent.v1.AcceptedStep;
 import dev.rota.wire.agent.v1.RunStep;

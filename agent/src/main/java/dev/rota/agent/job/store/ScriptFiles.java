@@ -2,8 +2,8 @@ package dev.rota.agent.job.store;
 
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Values;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.template.Values;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;

@@ -8,7 +8,7 @@ import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.secret.KnownSecrets;
-import dev.rota.contract.RecipeLoader;
+import dev.rota.contract.loader.RecipeLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

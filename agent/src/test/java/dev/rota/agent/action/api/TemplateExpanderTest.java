@@ -3,7 +3,7 @@ package dev.rota.agent.action.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.agent.TestRecipes;
-import dev.rota.contract.Values;
+import dev.rota.contract.template.Values;
 import org.junit.jupiter.api.Test;
 
 class TemplateExpanderTest {

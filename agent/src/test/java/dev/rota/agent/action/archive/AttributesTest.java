@@ -8,7 +8,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

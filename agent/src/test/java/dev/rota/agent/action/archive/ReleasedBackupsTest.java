@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rota.agent.action.Bench;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Work;
 import dev.rota.file.Digests;
 import java.io.IOException;
 import java.nio.file.FileSystem;

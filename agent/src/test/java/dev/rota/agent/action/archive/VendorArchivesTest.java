@@ -10,7 +10,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.archive.ArchiveReader;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.EntryRules;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Work;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

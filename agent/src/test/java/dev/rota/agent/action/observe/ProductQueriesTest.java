@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.agent.action.Bench;
 import dev.rota.agent.action.api.ActionFailure;
-import dev.rota.contract.Condition;
-import dev.rota.contract.Query;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Condition;
+import dev.rota.contract.action.Query;
+import dev.rota.contract.action.Work;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.rota.agent.app.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.recipe.ComposeProducts;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,7 +3,7 @@ package dev.rota.agent.job.rehearsal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rota.contract.RehearsalSpec.Stage;
+import dev.rota.contract.recipe.RehearsalSpec.Stage;
 import dev.rota.wire.agent.v1.RehearsedHop;
 import java.io.IOException;
 import java.nio.file.Files;

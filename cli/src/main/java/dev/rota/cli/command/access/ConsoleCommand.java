@@ -4,7 +4,7 @@ import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.TimeFormat;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.wire.operator.v1.ConsoleLink;
 import dev.rota.wire.operator.v1.CreateConsoleLinkRequest;
 import dev.rota.wire.operator.v1.WebConsoleGrpc;

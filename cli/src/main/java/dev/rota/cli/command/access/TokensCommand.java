@@ -7,7 +7,7 @@ import dev.rota.cli.command.base.CoordinatorNameOption;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.AccessView;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.wire.operator.v1.AccessControlGrpc;
 import dev.rota.wire.operator.v1.CreateTokenRequest;
 import dev.rota.wire.operator.v1.CreatedToken;

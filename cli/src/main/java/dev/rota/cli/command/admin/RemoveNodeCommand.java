@@ -5,7 +5,7 @@ import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.InventoryChangeView;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.wire.inventory.v1.NodeInventoryGrpc;
 import dev.rota.wire.inventory.v1.RemoveNodeRequest;
 import picocli.CommandLine.Command;

@@ -5,7 +5,7 @@ import com.google.protobuf.Message;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.layout.TextWidth;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import java.util.Optional;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;

@@ -2,7 +2,7 @@ package dev.rota.cli.command.calendar;
 
 import dev.rota.cli.command.option.Choices;
 import dev.rota.cli.command.option.Choices.Mode;
-import dev.rota.contract.OperationKind;
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.wire.operator.v1.Scope;
 import java.util.List;
 import java.util.Set;

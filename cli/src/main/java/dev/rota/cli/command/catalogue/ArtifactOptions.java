@@ -3,7 +3,7 @@ package dev.rota.cli.command.catalogue;
 import dev.rota.cli.command.base.TransferProgress;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.contract.Compose;
+import dev.rota.contract.recipe.Compose;
 import dev.rota.input.UserPaths;
 import dev.rota.internal.release.Download;
 import dev.rota.internal.release.ImageRegistry;
@@ -40,13 +40,15 @@ public final class ArtifactOptions {
             paramLabel = "URL",
             description = "The artifact's http or https URL. It is downloaded and verified on this host. Needs"
                     + " --sha256.")
-    @Nullable String url;
+    @Nullable
+    String url;
 
     @Option(
             names = "--image",
             paramLabel = "NAME:TAG",
             description = "A container image. The tag is resolved to its digest now, and each node pulls that digest.")
-    @Nullable String image;
+    @Nullable
+    String image;
 
     private @Nullable ReleaseBundle bundle;
 

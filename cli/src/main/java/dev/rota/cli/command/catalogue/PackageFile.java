@@ -3,7 +3,7 @@ package dev.rota.cli.command.catalogue;
 import dev.rota.archive.ZstdLibrary;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.contract.ArtifactFormat;
+import dev.rota.contract.artifact.ArtifactFormat;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.plan.ReviewView;
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.recipe.ComposeProducts;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetReviewRequest;
 import dev.rota.wire.operator.v1.NotesReviewsGrpc;

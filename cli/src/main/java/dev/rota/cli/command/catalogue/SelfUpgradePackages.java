@@ -4,7 +4,7 @@ import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.internal.release.ReleaseBundle;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.catalogue.SourcesView;
 import dev.rota.cli.view.layout.TextWidth;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.wire.operator.v1.CheckReleasesRequest;
 import dev.rota.wire.operator.v1.FetchReleaseRequest;
 import dev.rota.wire.operator.v1.FetchedRelease;

@@ -1,7 +1,7 @@
 package dev.rota.cli.command.catalogue;
 
 import dev.rota.cli.client.LocalNote;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.input.EncodedText;
 import dev.rota.notefile.NoteNames;
 import dev.rota.wire.operator.v1.NoteFile;

@@ -7,7 +7,7 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.catalogue.SeriesView;
 import dev.rota.cli.view.catalogue.SourcesView;
 import dev.rota.cli.view.layout.TextWidth;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.wire.operator.v1.ClusterReleases;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.ReleaseChecks;

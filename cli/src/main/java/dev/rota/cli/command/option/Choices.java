@@ -1,6 +1,6 @@
 package dev.rota.cli.command.option;
 
-import dev.rota.contract.OperationKind;
+import dev.rota.contract.protocol.OperationKind;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;

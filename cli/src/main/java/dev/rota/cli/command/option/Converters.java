@@ -4,7 +4,7 @@ import dev.rota.cli.client.Address;
 import dev.rota.cli.command.option.Choices.Color;
 import dev.rota.cli.command.option.Choices.Mode;
 import dev.rota.cli.command.option.Choices.Output;
-import dev.rota.contract.OperationKind;
+import dev.rota.contract.protocol.OperationKind;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;

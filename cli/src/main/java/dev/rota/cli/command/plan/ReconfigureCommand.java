@@ -5,7 +5,7 @@ import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.IfNeeded;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.option.PlanKind;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -16,7 +16,7 @@ import dev.rota.cli.command.rehearsal.RehearseOption;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.IdFormat;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.option.PlanFlags;
 import dev.rota.option.PlanKind;
 import dev.rota.option.PlanOption;

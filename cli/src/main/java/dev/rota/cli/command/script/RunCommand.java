@@ -7,7 +7,7 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.script.RunView;
 import dev.rota.cli.view.script.ScriptView;
 import dev.rota.cli.view.script.StandingScriptView;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.input.YamlFiles;
 import dev.rota.script.ScriptFile;

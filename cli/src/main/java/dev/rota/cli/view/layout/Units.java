@@ -1,6 +1,6 @@
 package dev.rota.cli.view.layout;
 
-import dev.rota.contract.ProgressText;
+import dev.rota.contract.text.ProgressText;
 import dev.rota.summary.Durations;
 import java.time.Duration;
 

@@ -6,7 +6,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.rehearsal.PlanRehearsalView;
-import dev.rota.contract.OperationKind;
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.summary.ConfigurationSummary;
 import dev.rota.summary.DataStatement;
 import dev.rota.summary.DowntimeForecast;

@@ -2,7 +2,7 @@ package dev.rota.coordinator.legacy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

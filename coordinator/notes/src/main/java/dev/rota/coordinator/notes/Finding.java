@@ -1,8 +1,8 @@
 package dev.rota.coordinator.notes;
 
+import dev.rota.contract.text.Labelled;
 import dev.rota.coordinator.notes.action.OperatorAction;
 import dev.rota.coordinator.notes.sql.SqlBlock;
-import dev.rota.contract.Labelled;
 import java.util.List;
 import java.util.Optional;
 

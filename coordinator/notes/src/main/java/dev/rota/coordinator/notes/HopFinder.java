@@ -1,6 +1,6 @@
 package dev.rota.coordinator.notes;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.notes.language.ReleaseRange;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.scope.FileNameVersions;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.notes;
 
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.scope.FileNameVersions;
 import dev.rota.coordinator.notes.scope.Heading;

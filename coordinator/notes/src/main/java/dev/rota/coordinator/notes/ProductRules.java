@@ -1,6 +1,6 @@
 package dev.rota.coordinator.notes;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import java.util.Optional;
 import java.util.SortedSet;
 

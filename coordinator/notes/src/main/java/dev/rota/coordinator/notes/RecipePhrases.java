@@ -1,7 +1,7 @@
 package dev.rota.coordinator.notes;
 
-import dev.rota.contract.NoteRules;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.NoteRules;
+import dev.rota.contract.recipe.Recipe;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.rota.coordinator.notes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.notes.language.Assumptions;
 import dev.rota.coordinator.notes.language.VersionHop;
 import dev.rota.coordinator.notes.text.SourceText;

@@ -2,7 +2,7 @@ package dev.rota.coordinator.notes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.notes.Finding.Kind;
 import dev.rota.coordinator.notes.Finding.Timing;
 import dev.rota.coordinator.notes.NotesVerdict.Outcome;

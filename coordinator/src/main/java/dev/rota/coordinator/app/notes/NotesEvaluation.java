@@ -1,7 +1,7 @@
 package dev.rota.coordinator.app.notes;
 
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.HopDecision;

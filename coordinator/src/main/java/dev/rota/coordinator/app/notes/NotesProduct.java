@@ -1,10 +1,10 @@
 package dev.rota.coordinator.app.notes;
 
-import dev.rota.contract.Change;
-import dev.rota.contract.PathRule;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Change;
+import dev.rota.contract.version.PathRule;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.notes.ProductRules;
 import dev.rota.coordinator.notes.RecipePhrases;
 import java.util.List;

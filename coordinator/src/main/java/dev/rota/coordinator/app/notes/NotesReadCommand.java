@@ -1,6 +1,6 @@
 package dev.rota.coordinator.app.notes;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.app.common.ExitCode;
 import dev.rota.coordinator.notes.HopDecision;
 import dev.rota.coordinator.notes.ParsedNotes;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.app.notes;
 
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

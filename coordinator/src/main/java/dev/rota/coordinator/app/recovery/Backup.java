@@ -1,7 +1,7 @@
 package dev.rota.coordinator.app.recovery;
 
 import com.google.common.io.ByteStreams;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.config.CoordinatorConfig;

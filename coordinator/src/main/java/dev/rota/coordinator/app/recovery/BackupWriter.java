@@ -1,6 +1,6 @@
 package dev.rota.coordinator.app.recovery;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.config.MemberDirectory;

@@ -3,7 +3,7 @@ package dev.rota.coordinator.artifact.source;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.port.release.ReleaseSources.Listing;
 import dev.rota.coordinator.port.release.ReleaseSources.Offer;
 import dev.rota.input.EncodedText;

@@ -2,10 +2,10 @@ package dev.rota.coordinator.artifact.source;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import dev.rota.contract.Compose;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Version;
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.recipe.Compose;
+import dev.rota.contract.recipe.ComposeProducts;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.port.ArtifactStore;

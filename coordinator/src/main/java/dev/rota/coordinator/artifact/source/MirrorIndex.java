@@ -1,6 +1,6 @@
 package dev.rota.coordinator.artifact.source;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.YamlDocument;
 import dev.rota.contract.yaml.YamlMap;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.calendar.ics;
 
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

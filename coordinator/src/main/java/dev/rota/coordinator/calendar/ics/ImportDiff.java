@@ -1,7 +1,7 @@
 package dev.rota.coordinator.calendar.ics;
 
+import dev.rota.contract.text.Labelled;
 import dev.rota.coordinator.domain.calendar.ImportOrigin;
-import dev.rota.contract.Labelled;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

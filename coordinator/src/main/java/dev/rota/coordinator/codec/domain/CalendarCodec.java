@@ -1,6 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;

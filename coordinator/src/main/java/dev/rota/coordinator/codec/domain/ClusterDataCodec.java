@@ -1,6 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.Contradiction;
 import dev.rota.coordinator.domain.data.DataState;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;

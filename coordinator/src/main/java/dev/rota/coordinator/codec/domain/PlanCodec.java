@@ -2,11 +2,11 @@ package dev.rota.coordinator.codec.domain;
 
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
-import dev.rota.contract.Digest;
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec.On;
-import dev.rota.contract.Version;
+import dev.rota.contract.action.PhaseSpec.On;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.text.Digest;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.domain.plan.Plan;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.wire.journal.v1.NodesRecordedRecord;
 import dev.rota.wire.journal.v1.RecordedGroupRecord;

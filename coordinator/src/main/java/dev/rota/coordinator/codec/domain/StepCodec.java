@@ -1,6 +1,6 @@
 package dev.rota.coordinator.codec.domain;
 
-import dev.rota.contract.ArtifactName;
+import dev.rota.contract.artifact.ArtifactName;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;

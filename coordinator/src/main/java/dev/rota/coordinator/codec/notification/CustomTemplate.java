@@ -4,7 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
-import dev.rota.contract.Template;
+import dev.rota.contract.template.Template;
 import dev.rota.coordinator.domain.notification.Notification;
 import java.io.IOException;
 import java.io.StringReader;

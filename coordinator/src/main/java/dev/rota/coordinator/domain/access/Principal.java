@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.access;
 
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
 
 /** The holder of certificates. An agent and an operator may have the same name. */
 public record Principal(Kind kind, String name) {

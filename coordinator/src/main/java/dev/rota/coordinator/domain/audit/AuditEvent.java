@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.audit;
 
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.calendar;
 
-import dev.rota.contract.OperationKind;
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
 import java.util.Collection;

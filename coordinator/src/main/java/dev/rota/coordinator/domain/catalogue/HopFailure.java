@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.catalogue;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;

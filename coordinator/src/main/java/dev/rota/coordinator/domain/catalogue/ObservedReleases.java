@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.catalogue;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.catalogue;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import java.util.ArrayList;
 import java.util.Collections;

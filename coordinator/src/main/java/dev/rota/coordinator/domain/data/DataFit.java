@@ -1,9 +1,9 @@
 package dev.rota.coordinator.domain.data;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Values;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.template.Values;
+import dev.rota.contract.version.Version;
 import java.util.Objects;
 import java.util.Optional;
 

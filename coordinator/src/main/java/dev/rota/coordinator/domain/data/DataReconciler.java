@@ -1,9 +1,9 @@
 package dev.rota.coordinator.domain.data;
 
-import dev.rota.contract.MigrationChain;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.MigrationChain;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.data.Contradiction.Kind;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Survey;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.data;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 
 /**
  * An enabled add-on that supports only some releases of its product.

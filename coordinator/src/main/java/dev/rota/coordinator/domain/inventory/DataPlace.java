@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
 
 /**
  * One place where an application keeps data, such as a directory, a database or a bucket.

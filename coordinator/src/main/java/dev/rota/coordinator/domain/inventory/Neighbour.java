@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.inventory;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.version.Version;
 import java.util.List;
 
 /**

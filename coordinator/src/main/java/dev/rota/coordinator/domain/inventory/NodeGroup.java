@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.inventory;
 
-import dev.rota.contract.Availability;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.Availability;
+import dev.rota.contract.recipe.Recipe;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;

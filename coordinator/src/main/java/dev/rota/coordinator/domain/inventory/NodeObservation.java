@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.internal.census.Census;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
-import dev.rota.contract.Activation;
+import dev.rota.contract.protocol.Activation;
 import dev.rota.coordinator.domain.NameLists;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
 
 /**
  * A module as reported by an agent, with product-specific digests.

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.monitoring;
 
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.monitoring;
 
-import dev.rota.contract.Monitoring.TestAccountCommands;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.Monitoring.TestAccountCommands;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.SmokeReport;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.monitoring;
 
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import java.time.Instant;
 import java.util.Optional;
 

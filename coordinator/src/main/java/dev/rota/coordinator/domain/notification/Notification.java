@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.notification;
 
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.MetricGate;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.Recipe;
 import java.util.Optional;
 
 /**

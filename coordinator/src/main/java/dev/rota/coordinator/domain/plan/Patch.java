@@ -1,8 +1,8 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Labelled;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.text.Labelled;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;

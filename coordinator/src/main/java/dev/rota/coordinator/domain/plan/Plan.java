@@ -1,12 +1,12 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.PhaseSpec.On;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Version;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.action.PhaseSpec.On;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.KeyedList;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.GroupId;

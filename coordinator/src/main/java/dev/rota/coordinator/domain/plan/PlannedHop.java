@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.UpgradeRules.FullStop;
-import dev.rota.contract.Version;
+import dev.rota.contract.recipe.UpgradeRules.FullStop;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.Release;

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.ModuleSpec;
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.ModuleSpec;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.OperationKind;
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.coordinator.domain.catalogue.Release;
 import java.util.Collections;
 import java.util.List;

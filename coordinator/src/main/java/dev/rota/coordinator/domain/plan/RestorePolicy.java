@@ -1,10 +1,10 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Values;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.template.Values;
 import dev.rota.internal.ReplacedFacts;
 
 /** How a plan keeps the data that its restores replace (safety rule 29). The names are stored in the journal. */

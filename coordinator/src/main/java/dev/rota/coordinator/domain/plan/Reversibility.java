@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
 
 /** The extent to which a rollback is possible, ordered from best to worst. */
 public enum Reversibility implements Labelled {

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.GateSettings;
+import dev.rota.contract.recipe.GateSettings;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;

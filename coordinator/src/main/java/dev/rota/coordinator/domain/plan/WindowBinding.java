@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.plan;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Labelled;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.text.Labelled;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.rehearsal;
 
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

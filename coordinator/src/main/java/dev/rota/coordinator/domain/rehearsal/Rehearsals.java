@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.rehearsal;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;

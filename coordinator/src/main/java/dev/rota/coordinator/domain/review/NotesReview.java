@@ -1,7 +1,7 @@
 package dev.rota.coordinator.domain.review;
 
-import dev.rota.contract.Version;
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
+import dev.rota.contract.version.Version;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.review;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;

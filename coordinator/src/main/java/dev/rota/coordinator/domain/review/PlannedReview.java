@@ -1,6 +1,6 @@
 package dev.rota.coordinator.domain.review;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.notes.Citation;
 import java.util.List;
 

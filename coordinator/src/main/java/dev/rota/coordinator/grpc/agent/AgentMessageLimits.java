@@ -1,9 +1,9 @@
 package dev.rota.coordinator.grpc.agent;
 
 import com.google.protobuf.Timestamp;
-import dev.rota.contract.ClusterLimits;
-import dev.rota.contract.Phase;
-import dev.rota.contract.RolloutNumbers;
+import dev.rota.contract.protocol.ClusterLimits;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RolloutNumbers;
 import dev.rota.coordinator.security.Names;
 import dev.rota.internal.CommandDefinition;
 import dev.rota.wire.agent.v1.AgentMessage;

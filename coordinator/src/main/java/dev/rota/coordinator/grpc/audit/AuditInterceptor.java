@@ -2,7 +2,7 @@ package dev.rota.coordinator.grpc.audit;
 
 import com.google.common.net.InetAddresses;
 import com.google.protobuf.Message;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.audit.AuditEvent;
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.grpc.transport.GrpcCalls;

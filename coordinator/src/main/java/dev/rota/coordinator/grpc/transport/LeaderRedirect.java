@@ -1,6 +1,6 @@
 package dev.rota.coordinator.grpc.transport;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.port.Leadership;
 import io.grpc.Metadata;
 import io.grpc.Status;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.journal.raft;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.journal.storage.JournalFiles;
 import dev.rota.coordinator.journal.storage.MemberIdentity;
 import dev.rota.coordinator.journal.storage.Roster;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan.data;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataState;

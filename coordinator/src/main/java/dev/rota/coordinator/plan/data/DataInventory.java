@@ -2,7 +2,7 @@ package dev.rota.coordinator.plan.data;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.inventory.DataPlace;
 import dev.rota.coordinator.domain.inventory.DataPlace.State;
 import dev.rota.coordinator.domain.inventory.NodeObservation;

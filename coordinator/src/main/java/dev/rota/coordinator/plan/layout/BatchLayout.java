@@ -1,11 +1,11 @@
 package dev.rota.coordinator.plan.layout;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.PhaseSpec.On;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.UpgradeRules.FullStop;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.action.PhaseSpec.On;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.recipe.UpgradeRules.FullStop;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.plan.Patch;

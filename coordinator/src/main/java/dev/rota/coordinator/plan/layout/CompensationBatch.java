@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan.layout;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;

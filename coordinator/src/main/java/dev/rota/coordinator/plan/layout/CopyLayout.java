@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan.layout;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan.layout;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.plan.layout;
 
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.ComposeProducts;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.HealthCheck;

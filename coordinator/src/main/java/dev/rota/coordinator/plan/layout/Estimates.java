@@ -1,9 +1,9 @@
 package dev.rota.coordinator.plan.layout;
 
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.Recipe;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.plan.layout;
 
 import com.google.common.collect.Comparators;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.plan.ComposeProject;

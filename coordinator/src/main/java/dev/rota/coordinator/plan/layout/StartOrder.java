@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan.layout;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.plan.Topology;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.layout;
 
 import com.google.common.collect.Iterables;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec.On;
+import dev.rota.contract.action.PhaseSpec.On;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.plan.Plan;

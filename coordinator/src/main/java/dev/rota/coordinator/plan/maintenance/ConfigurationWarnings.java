@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.ObservedConfiguration;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.inventory.ModuleDigests;
 import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModule.Change;

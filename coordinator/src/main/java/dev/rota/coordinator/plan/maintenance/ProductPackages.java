@@ -1,9 +1,9 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.contract.Parameter;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.recipe.Parameter;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
 import dev.rota.coordinator.plan.PlanInputs;

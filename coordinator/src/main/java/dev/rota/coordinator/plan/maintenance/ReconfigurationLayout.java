@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reconfiguration;

@@ -1,11 +1,11 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.Configuration;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Configuration;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;

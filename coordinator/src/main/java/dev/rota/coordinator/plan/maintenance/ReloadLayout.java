@@ -1,10 +1,10 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.ModuleSpec;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.PhaseSpec.On;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.action.PhaseSpec.On;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.ModuleSpec;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.ModuleSpec;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.UpgradeRules.FullStop;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.ModuleSpec;
+import dev.rota.contract.recipe.UpgradeRules.FullStop;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ObservedModules;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.contract.ModuleSpec;
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.ModuleSpec;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.domain.inventory.Inventory;

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.plan.maintenance;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.UpgradeRules.FullStop;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.recipe.UpgradeRules.FullStop;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.domain.inventory.GroupId;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan.mode;
 
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.notes.Citation;
 import dev.rota.coordinator.notes.ReviewSelection.Shown;
 import dev.rota.coordinator.notes.text.Block;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan.mode;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.plan.Evidence;
 import dev.rota.coordinator.notes.Citation;
 import dev.rota.coordinator.notes.Finding;

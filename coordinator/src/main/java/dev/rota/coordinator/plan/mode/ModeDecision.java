@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.mode;
 
-import dev.rota.contract.PathRule;
-import dev.rota.contract.PathRule.By;
-import dev.rota.contract.Version;
+import dev.rota.contract.version.PathRule;
+import dev.rota.contract.version.PathRule.By;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;

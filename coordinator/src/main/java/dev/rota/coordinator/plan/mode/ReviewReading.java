@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.mode;
 
-import dev.rota.contract.Digest;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Version;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.text.Digest;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.domain.review.PlannedReview.Alarm;

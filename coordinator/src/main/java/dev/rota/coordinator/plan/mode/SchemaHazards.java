@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan.mode;
 
-import dev.rota.contract.UpgradeRules.Hazard;
-import dev.rota.contract.Version;
+import dev.rota.contract.recipe.UpgradeRules.Hazard;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.domain.plan.Reason.Code;
 import dev.rota.coordinator.plan.FactValues;

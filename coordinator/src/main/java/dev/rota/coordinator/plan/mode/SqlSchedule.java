@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan.mode;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.plan.Reason;
 import dev.rota.coordinator.notes.Finding;
 import dev.rota.coordinator.notes.sql.Database;

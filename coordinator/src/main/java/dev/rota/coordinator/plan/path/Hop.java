@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.path;
 
-import dev.rota.contract.Change;
-import dev.rota.contract.MigrationChain.Migration;
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Change;
+import dev.rota.contract.version.MigrationChain.Migration;
+import dev.rota.contract.version.Version;
 import java.util.List;
 import java.util.stream.Collectors;
 

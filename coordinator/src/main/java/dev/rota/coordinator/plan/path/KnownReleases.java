@@ -1,9 +1,9 @@
 package dev.rota.coordinator.plan.path;
 
-import dev.rota.contract.PathRule;
-import dev.rota.contract.PathRule.By;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Version;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.PathRule;
+import dev.rota.contract.version.PathRule.By;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import java.util.Collection;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.plan.path;
 
-import dev.rota.contract.Change;
-import dev.rota.contract.PathRule.SteppingStone;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Change;
+import dev.rota.contract.version.PathRule.SteppingStone;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.plan.path.PathResult.Found;
 import dev.rota.coordinator.plan.path.PathResult.Refused;
 import java.util.ArrayList;

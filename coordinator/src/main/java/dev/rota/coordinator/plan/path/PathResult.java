@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan.path;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import java.util.List;
 
 /** The hops between two versions, or the reason there is no path. */

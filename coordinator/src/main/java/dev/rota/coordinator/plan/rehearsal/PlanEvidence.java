@@ -1,10 +1,11 @@
 package dev.rota.coordinator.plan.rehearsal;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.RehearsalSpec;
-import dev.rota.contract.UpgradeRules;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.recipe.RehearsalSpec;
+import dev.rota.contract.recipe.UpgradeRules;
+import dev.rota.contract.text.Labelled;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -14,7 +15,6 @@ import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Answer;
 import dev.rota.coordinator.domain.rehearsal.RehearsalReport.Verdict;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.contract.Labelled;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

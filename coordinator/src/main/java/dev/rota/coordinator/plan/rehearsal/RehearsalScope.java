@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan.rehearsal;
 
-import dev.rota.contract.Digest;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.domain.plan.ManualStep;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.rehearsal;
 
 import com.google.common.collect.Comparators;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Text;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.Batch;

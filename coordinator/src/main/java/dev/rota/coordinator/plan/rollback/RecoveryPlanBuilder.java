@@ -1,9 +1,9 @@
 package dev.rota.coordinator.plan.rollback;
 
 import com.google.common.collect.Iterables;
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.UpgradeRules.FullStop;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.UpgradeRules.FullStop;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release;

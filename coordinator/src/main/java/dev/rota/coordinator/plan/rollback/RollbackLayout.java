@@ -1,9 +1,9 @@
 package dev.rota.coordinator.plan.rollback;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.PhaseSpec.On;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.action.PhaseSpec.On;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
 import dev.rota.coordinator.domain.plan.Plan.Lane;

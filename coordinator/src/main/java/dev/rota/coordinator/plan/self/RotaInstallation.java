@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan.self;
 
-import dev.rota.contract.StepCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.StepCode;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan.self;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import java.util.List;
 

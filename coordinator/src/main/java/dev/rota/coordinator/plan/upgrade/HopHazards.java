@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan.upgrade;
 
-import dev.rota.contract.Change;
+import dev.rota.contract.version.Change;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.plan.Reason;

@@ -1,13 +1,13 @@
 package dev.rota.coordinator.plan.upgrade;
 
-import dev.rota.contract.Change;
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.UpgradeRules.FullStop;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.recipe.UpgradeRules.FullStop;
+import dev.rota.contract.version.Change;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.FailedVersion;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan.upgrade;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.plan.Plan;
 import java.util.EnumSet;
 import java.util.List;

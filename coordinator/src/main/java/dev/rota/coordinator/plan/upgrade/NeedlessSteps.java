@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.upgrade;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.UpgradeRules.NeedlessStep;
-import dev.rota.contract.Version;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.recipe.UpgradeRules.NeedlessStep;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.notes.action.OperatorAction;
 import dev.rota.coordinator.plan.FactValues;
 import java.util.List;

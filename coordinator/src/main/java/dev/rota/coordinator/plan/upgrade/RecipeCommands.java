@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.upgrade;
 
-import dev.rota.contract.ActionSpec;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.ActionSpec;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.notes.text.Whitespace;
 import dev.rota.coordinator.plan.path.Hop;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.plan.upgrade;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.plan.upgrade;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.data.DataState;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.plan.upgrade;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.plan.path.Hop;
 import dev.rota.coordinator.plan.path.PathFinder;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.port.check;
 
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import java.util.Map;
 
 /**

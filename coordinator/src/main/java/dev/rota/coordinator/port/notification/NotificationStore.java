@@ -1,8 +1,8 @@
 package dev.rota.coordinator.port.notification;
 
+import dev.rota.contract.text.Labelled;
 import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.domain.notification.NotificationBacklog;
-import dev.rota.contract.Labelled;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

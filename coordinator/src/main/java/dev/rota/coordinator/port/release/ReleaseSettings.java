@@ -1,7 +1,7 @@
 package dev.rota.coordinator.port.release;
 
 import com.google.protobuf.ByteString;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import java.net.URI;

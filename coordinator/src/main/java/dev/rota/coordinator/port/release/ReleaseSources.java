@@ -1,8 +1,8 @@
 package dev.rota.coordinator.port.release;
 
-import dev.rota.contract.Compose;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Version;
+import dev.rota.contract.recipe.Compose;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.port.ArtifactStore;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.rollout.cluster;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.rollout.state.NodeState.Stuck;
 import dev.rota.coordinator.rollout.state.RolloutState;

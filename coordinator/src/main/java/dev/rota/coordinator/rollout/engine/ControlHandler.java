@@ -1,8 +1,8 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.contract.MigrationFacts;
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.MigrationFacts;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.cluster.BackupWaiver;

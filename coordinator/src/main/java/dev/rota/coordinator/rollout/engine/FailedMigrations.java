@@ -1,7 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.contract.MigrationFacts;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.MigrationFacts;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepReport;
 
 /** Describes the cause of a hold: the node, what it failed to do, and why. */

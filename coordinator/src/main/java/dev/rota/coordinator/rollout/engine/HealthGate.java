@@ -1,7 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.MemberListCache;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.ComposeProducts;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.DataPlace;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.contract.PhaseSpec.On;
+import dev.rota.contract.action.PhaseSpec.On;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.Effect;

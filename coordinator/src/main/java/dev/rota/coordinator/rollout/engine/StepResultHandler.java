@@ -1,8 +1,8 @@
 package dev.rota.coordinator.rollout.engine;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.rollout.state.Event;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.rollout.state;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import java.util.EnumSet;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.rollout.state;
 
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
 import java.util.Optional;
 
 /** The transition that a gate guards. */

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.rollout.state;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

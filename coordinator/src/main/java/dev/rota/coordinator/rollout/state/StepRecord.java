@@ -1,7 +1,7 @@
 package dev.rota.coordinator.rollout.state;
 
-import dev.rota.contract.BackupResult;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.BackupResult;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.NodeObservation;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.rollout.state;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 
 /** The result of applying an event to a rollout: a new state or a rejection. */
 public sealed interface Transition {

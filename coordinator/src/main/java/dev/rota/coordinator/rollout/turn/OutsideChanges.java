@@ -1,8 +1,8 @@
 package dev.rota.coordinator.rollout.turn;
 
-import dev.rota.contract.Condition;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.action.Condition;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.data.DataFit;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.rollout.turn;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.rollout.state.GatePurpose;

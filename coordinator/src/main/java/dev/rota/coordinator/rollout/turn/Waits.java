@@ -1,7 +1,7 @@
 package dev.rota.coordinator.rollout.turn;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.Plan;

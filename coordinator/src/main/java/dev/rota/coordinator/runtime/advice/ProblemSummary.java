@@ -2,8 +2,8 @@ package dev.rota.coordinator.runtime.advice;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.rollout.state.HoldCode;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.agents;
 
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.agent.v1.Artifact;

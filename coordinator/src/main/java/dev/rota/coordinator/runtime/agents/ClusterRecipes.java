@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.agents;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;

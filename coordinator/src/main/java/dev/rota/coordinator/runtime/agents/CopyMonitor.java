@@ -1,8 +1,8 @@
 package dev.rota.coordinator.runtime.agents;
 
 import com.google.common.collect.Lists;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Text;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.approval;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.access.CertificateOwners.Relation;
 import dev.rota.coordinator.domain.access.ProviderNames;
 import dev.rota.coordinator.domain.access.Revocation;

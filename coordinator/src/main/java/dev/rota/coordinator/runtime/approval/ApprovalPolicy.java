@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.approval;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.access.Account;
 import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.access.ProviderNames;

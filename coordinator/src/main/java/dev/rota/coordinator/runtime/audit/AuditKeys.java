@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.audit;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.domain.audit.AuditEvent;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;

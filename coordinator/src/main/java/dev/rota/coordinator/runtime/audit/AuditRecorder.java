@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.audit;
 
 import com.google.common.collect.Lists;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.audit.AuditEvent;
 import dev.rota.coordinator.domain.audit.AuditLog;
 import dev.rota.coordinator.ledger.Entry;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.calendar;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.calendar.Openings;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.calendar.Freeze;

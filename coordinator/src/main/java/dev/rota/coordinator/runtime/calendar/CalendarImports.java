@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.calendar;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.calendar.ics.FreezeImport;
 import dev.rota.coordinator.calendar.ics.ImportDiff;
 import dev.rota.coordinator.calendar.ics.ImportDiff.Change;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.calendar;
 
 import com.google.common.collect.Maps;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.calendar.Openings;
 import dev.rota.coordinator.domain.calendar.Calendar;

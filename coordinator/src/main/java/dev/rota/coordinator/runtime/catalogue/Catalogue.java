@@ -1,9 +1,9 @@
 package dev.rota.coordinator.runtime.catalogue;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.ledger.CoordinatorState;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.catalogue;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.port.ArtifactPeers;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;

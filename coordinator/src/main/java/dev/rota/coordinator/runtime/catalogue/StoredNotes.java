@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.catalogue;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.notes.text.Note;
 import dev.rota.coordinator.notes.text.NoteBytes;

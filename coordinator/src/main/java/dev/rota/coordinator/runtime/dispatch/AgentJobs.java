@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.RolloutNumbers;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RolloutNumbers;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;

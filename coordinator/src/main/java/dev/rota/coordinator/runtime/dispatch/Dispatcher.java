@@ -1,14 +1,14 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.Compose;
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.StepCode;
-import dev.rota.contract.Values;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.StepCode;
+import dev.rota.contract.recipe.Compose;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.template.Values;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;

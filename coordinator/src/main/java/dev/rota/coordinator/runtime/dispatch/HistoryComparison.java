@@ -1,8 +1,8 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.RolloutNumbers;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RolloutNumbers;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;

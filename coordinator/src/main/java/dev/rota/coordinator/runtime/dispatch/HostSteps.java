@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.contract.StepCode;
-import dev.rota.contract.Values;
+import dev.rota.contract.protocol.StepCode;
+import dev.rota.contract.template.Values;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.rollout.state.Effect;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.GatePurpose;

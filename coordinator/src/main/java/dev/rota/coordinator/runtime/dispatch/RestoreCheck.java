@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.contract.RolloutNumbers;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.RolloutNumbers;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.StepKey;

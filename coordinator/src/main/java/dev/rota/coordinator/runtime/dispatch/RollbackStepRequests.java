@@ -1,8 +1,8 @@
 package dev.rota.coordinator.runtime.dispatch;
 
 import com.google.common.collect.Streams;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Values;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.template.Values;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.plan.Operation;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.StepKey;

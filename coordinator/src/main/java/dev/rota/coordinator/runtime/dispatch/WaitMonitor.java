@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.dispatch;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.inventory.NodeObservation;

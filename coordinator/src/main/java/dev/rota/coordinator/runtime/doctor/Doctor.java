@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.doctor;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.Calendar;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.doctor;
 
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.inventory.Inventory;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.doctor;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.EvidenceLedger;

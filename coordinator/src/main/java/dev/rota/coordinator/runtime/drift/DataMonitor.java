@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.drift;
 
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataReconciler;
 import dev.rota.coordinator.domain.inventory.Inventory;

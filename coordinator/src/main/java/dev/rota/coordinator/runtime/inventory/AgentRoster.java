@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.inventory;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
 import dev.rota.coordinator.ledger.CoordinatorState;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.inventory;
 
-import dev.rota.contract.ClusterLimits;
+import dev.rota.contract.protocol.ClusterLimits;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;

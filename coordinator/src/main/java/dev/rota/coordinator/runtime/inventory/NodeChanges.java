@@ -1,9 +1,9 @@
 package dev.rota.coordinator.runtime.inventory;
 
-import dev.rota.contract.ClusterLimits;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.protocol.ClusterLimits;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.ComposeProducts;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.yaml.Nearest;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.NameRule;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.runtime.loop;
 
-import dev.rota.contract.Recipes;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.internal.ComposeProducts;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.ComposeProducts;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.access.CertificateOwners;
 import dev.rota.coordinator.domain.data.CopyPolicy;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.loop;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.codec.EntryCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.Entry;

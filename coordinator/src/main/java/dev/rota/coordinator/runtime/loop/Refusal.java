@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.loop;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.wire.operator.v1.Remedy;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.loop;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.ledger.CoordinatorState;

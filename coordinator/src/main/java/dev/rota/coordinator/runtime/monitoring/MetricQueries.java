@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.monitoring;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.monitoring.MetricGate;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;
 import dev.rota.coordinator.domain.monitoring.MetricQuery;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.notification;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.notification.Notification;
 import dev.rota.coordinator.domain.notification.NotificationBacklog;
 import dev.rota.coordinator.domain.plan.Plan;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.plan.rollback.RestorePlanner.Restoring;

@@ -2,7 +2,7 @@ package dev.rota.coordinator.runtime.planning;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.inventory.DataPlace;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;

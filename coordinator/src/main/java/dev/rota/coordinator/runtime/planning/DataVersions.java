@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.data.DataState;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.Compose;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.recipe.Compose;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.release.ReleaseSettings;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.DataFit;

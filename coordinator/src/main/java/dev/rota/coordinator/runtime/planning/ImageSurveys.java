@@ -1,9 +1,9 @@
 package dev.rota.coordinator.runtime.planning;
 
 import dev.rota.archive.ArchiveSource;
-import dev.rota.contract.Compose;
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.recipe.Compose;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;

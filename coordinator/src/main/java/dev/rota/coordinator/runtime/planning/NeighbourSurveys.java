@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.Recipe;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.Inventory;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;

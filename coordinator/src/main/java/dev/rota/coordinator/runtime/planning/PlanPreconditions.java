@@ -1,10 +1,10 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;

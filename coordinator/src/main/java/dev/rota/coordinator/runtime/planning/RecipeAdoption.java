@@ -1,8 +1,8 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.ledger.Entry;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
 import com.google.common.collect.Streams;
-import dev.rota.contract.RolloutNumbers;
+import dev.rota.contract.protocol.RolloutNumbers;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.ledger.CoordinatorState;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.domain.catalogue.Release;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.quorum;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.Journal;

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.runtime.rehearsal;
 
-import dev.rota.contract.Digest;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.RehearsalSpec;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.recipe.RehearsalSpec;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.NodeObservation;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.rehearsal;
 
-import dev.rota.contract.Text;
-import dev.rota.contract.Values;
+import dev.rota.contract.template.Values;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.plan.Plan;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.release;
 
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;

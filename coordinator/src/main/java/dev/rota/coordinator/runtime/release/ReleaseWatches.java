@@ -1,9 +1,9 @@
 package dev.rota.coordinator.runtime.release;
 
 import com.google.common.collect.Lists;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Text;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.text.Text;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.catalogue.ObservedReleases;

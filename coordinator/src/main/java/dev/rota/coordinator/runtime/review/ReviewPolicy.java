@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.review;
 
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.runtime.script;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.RolloutNumbers;
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.protocol.RolloutNumbers;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.AgentLinks;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.script;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.script;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.coordinator.port.check.NamedCommand;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.script;
 
-import dev.rota.contract.Digest;
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Digest;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.notification.NotificationKind;
 import dev.rota.coordinator.ledger.Entry;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.script;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.ledger.CoordinatorState;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.script;
 
 import com.google.common.collect.Streams;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.calendar.Opening;
 import dev.rota.coordinator.calendar.Openings;
 import dev.rota.coordinator.domain.calendar.Window;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.service.access;
 
-import dev.rota.contract.Digest;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.domain.access.JoinToken;
 import dev.rota.coordinator.domain.access.KnownCertificate;
 import dev.rota.coordinator.domain.access.Principal;

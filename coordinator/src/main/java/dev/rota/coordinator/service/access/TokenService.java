@@ -1,7 +1,7 @@
 package dev.rota.coordinator.service.access;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.access.Access;
 import dev.rota.coordinator.domain.access.JoinToken;

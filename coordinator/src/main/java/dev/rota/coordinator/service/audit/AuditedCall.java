@@ -1,7 +1,7 @@
 package dev.rota.coordinator.service.audit;
 
 import com.google.protobuf.Message;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.domain.access.JoinToken;
 import dev.rota.coordinator.domain.audit.AuditEvent;
 import dev.rota.coordinator.runtime.audit.AuditRecorder;

@@ -2,8 +2,8 @@ package dev.rota.coordinator.service.console;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;

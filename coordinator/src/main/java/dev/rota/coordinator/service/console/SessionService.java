@@ -1,7 +1,7 @@
 package dev.rota.coordinator.service.console;
 
-import dev.rota.contract.Digest;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.access.Access;

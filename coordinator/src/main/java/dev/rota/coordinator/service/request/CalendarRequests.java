@@ -3,9 +3,9 @@ package dev.rota.coordinator.service.request;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
 import com.google.protobuf.Timestamp;
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Text;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.calendar.Scope;

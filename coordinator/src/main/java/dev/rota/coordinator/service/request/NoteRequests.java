@@ -1,6 +1,6 @@
 package dev.rota.coordinator.service.request;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.notefile.NoteNames;

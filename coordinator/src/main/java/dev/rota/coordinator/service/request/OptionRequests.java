@@ -2,8 +2,8 @@ package dev.rota.coordinator.service.request;
 
 import static dev.rota.coordinator.service.request.Requests.usage;
 
-import dev.rota.contract.ClusterLimits;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.ClusterLimits;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Names;

@@ -3,8 +3,8 @@ package dev.rota.coordinator.service.request;
 import static dev.rota.coordinator.service.request.Requests.usage;
 import static dev.rota.coordinator.service.request.Requests.version;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.OperationRequest;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.service.request;
 
-import dev.rota.contract.Recipes;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import java.util.Optional;
 

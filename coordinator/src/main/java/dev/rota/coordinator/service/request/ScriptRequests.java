@@ -2,7 +2,7 @@ package dev.rota.coordinator.service.request;
 
 import static dev.rota.coordinator.service.request.Requests.usage;
 
-import dev.rota.contract.OperationKind;
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.RolloutOptions;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.service.review;
 
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.PlannedReview;
 import dev.rota.coordinator.domain.review.ReviewFacts;

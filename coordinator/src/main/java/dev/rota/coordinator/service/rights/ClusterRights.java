@@ -1,10 +1,10 @@
 package dev.rota.coordinator.service.rights;
 
 import com.google.common.collect.Maps;
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Text;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;

@@ -1,13 +1,13 @@
 package dev.rota.coordinator.service.validation;
 
 import dev.rota.archive.ArchiveSource;
-import dev.rota.contract.ActionSpec;
-import dev.rota.contract.ArtifactFormat;
-import dev.rota.contract.BundleManifest;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Work;
+import dev.rota.contract.action.ActionSpec;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.action.Work;
+import dev.rota.contract.artifact.ArtifactFormat;
+import dev.rota.contract.artifact.BundleManifest;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.port.ArtifactStore;
 import java.io.BufferedInputStream;
 import java.io.EOFException;

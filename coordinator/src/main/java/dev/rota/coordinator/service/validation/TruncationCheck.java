@@ -1,6 +1,6 @@
 package dev.rota.coordinator.service.validation;
 
-import dev.rota.contract.ArtifactFormat;
+import dev.rota.contract.artifact.ArtifactFormat;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;

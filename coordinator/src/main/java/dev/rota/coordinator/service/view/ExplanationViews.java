@@ -1,6 +1,6 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.calendar.Forecast;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;

@@ -1,10 +1,10 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.contract.GateSettings;
-import dev.rota.contract.ModuleSpec;
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.GateSettings;
+import dev.rota.contract.recipe.ModuleSpec;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.domain.DurationText;
 import dev.rota.coordinator.domain.Mode;

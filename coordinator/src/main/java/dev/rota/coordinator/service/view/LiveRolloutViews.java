@@ -1,6 +1,6 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.contract.StepCode;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.coordinator.explain.LiveCauses;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.explain.WaitExplanation;

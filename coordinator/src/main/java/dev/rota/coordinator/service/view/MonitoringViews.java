@@ -1,7 +1,7 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.SmokeTest;
+import dev.rota.contract.action.SmokeTest;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.yaml.Units;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Mode;

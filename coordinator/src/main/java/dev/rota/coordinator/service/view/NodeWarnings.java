@@ -2,7 +2,7 @@ package dev.rota.coordinator.service.view;
 
 import static dev.rota.coordinator.service.view.ExplanationViews.answer;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.explain.Awaited;

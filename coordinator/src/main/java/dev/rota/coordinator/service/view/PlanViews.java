@@ -1,8 +1,8 @@
 package dev.rota.coordinator.service.view;
 
 import com.google.common.collect.Maps;
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.contract.Text;
-import dev.rota.contract.Version;
+import dev.rota.contract.text.Text;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.rollout.state.GatePurpose;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.contract.ProgressText;
+import dev.rota.contract.text.ProgressText;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.rollout.state.NodeState;

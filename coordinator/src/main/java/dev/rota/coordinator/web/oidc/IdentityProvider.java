@@ -3,7 +3,7 @@ package dev.rota.coordinator.web.oidc;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.oauth2.sdk.ParseException;
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.config.ProviderSettings;
 import dev.rota.coordinator.domain.access.Account;
 import dev.rota.coordinator.domain.access.ProviderNames;

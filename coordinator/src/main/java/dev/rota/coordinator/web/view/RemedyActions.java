@@ -1,6 +1,6 @@
 package dev.rota.coordinator.web.view;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.service.recovery.RemedyText;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.web.view;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;

@@ -3,8 +3,8 @@ package dev.rota.coordinator.codec.domain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.plan.Canaries;

@@ -10,7 +10,7 @@ import static dev.rota.coordinator.fixture.Scripts.script;
 import static dev.rota.coordinator.fixture.Scripts.step;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.EntryCodec;
 import dev.rota.coordinator.codec.RecordedHistory;
 import dev.rota.coordinator.codec.SnapshotCodec;

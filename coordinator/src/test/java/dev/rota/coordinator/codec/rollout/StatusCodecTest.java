@@ -2,7 +2,7 @@ package dev.rota.coordinator.codec.rollout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Instant;
 import java.util.List;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.artifact.DirectoryArtifactStore;
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.port.ArtifactStore.Upload;

@@ -3,8 +3,8 @@ package dev.rota.coordinator.grpc.operator;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.google.protobuf.ByteString;
-import dev.rota.contract.Digest;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.artifact.DirectoryArtifactStore;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.fixture.Situation;

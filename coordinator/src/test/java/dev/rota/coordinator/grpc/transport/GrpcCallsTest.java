@@ -2,7 +2,7 @@ package dev.rota.coordinator.grpc.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import static dev.rota.coordinator.plan.data.RecordedCluster.nodesWith;
 import static dev.rota.coordinator.plan.data.RecordedCluster.planned;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.data.DataState;

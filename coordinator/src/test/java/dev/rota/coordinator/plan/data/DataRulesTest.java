@@ -9,9 +9,9 @@ import static dev.rota.coordinator.plan.data.RecordedCluster.planned;
 import static dev.rota.coordinator.plan.data.RecordedCluster.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.data.DataFit;
 import dev.rota.coordinator.domain.data.DataReconciler;

@@ -8,9 +8,9 @@ import static dev.rota.coordinator.plan.data.RecordedCluster.nodesWith;
 import static dev.rota.coordinator.plan.data.RecordedCluster.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.data.DataState;
 import dev.rota.coordinator.domain.plan.Plan;
 import org.junit.jupiter.api.Test;

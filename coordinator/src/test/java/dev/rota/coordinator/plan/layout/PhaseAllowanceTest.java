@@ -2,8 +2,8 @@ package dev.rota.coordinator.plan.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Situation;
 import java.time.Duration;

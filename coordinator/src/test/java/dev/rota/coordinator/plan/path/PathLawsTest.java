@@ -2,11 +2,11 @@ package dev.rota.coordinator.plan.path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.MigrationChain;
-import dev.rota.contract.PathRule;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Version;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.MigrationChain;
+import dev.rota.contract.version.PathRule;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.fixture.Way;
 import dev.rota.coordinator.plan.path.PathResult.Found;

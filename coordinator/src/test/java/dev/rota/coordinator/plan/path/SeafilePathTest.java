@@ -2,7 +2,7 @@ package dev.rota.coordinator.plan.path;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Change;
+import dev.rota.contract.version.Change;
 import dev.rota.coordinator.fixture.Way;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

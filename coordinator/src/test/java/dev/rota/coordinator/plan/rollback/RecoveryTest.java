@@ -2,9 +2,9 @@ package dev.rota.coordinator.plan.rollback;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.PhaseSpec.On;
-import dev.rota.contract.Version;
+import dev.rota.contract.action.PhaseSpec.On;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.Mode;

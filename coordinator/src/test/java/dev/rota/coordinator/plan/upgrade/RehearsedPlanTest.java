@@ -15,7 +15,7 @@ import static dev.rota.coordinator.fixture.RehearsalSamples.running;
 import static dev.rota.coordinator.fixture.RehearsalSamples.verified;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.codec.domain.EvidenceCodec;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;

@@ -9,7 +9,7 @@ import static dev.rota.coordinator.fixture.Installations.withNote;
 import static dev.rota.coordinator.fixture.Installations.withSql;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.plan.FailurePolicy;

@@ -3,7 +3,7 @@ package dev.rota.coordinator.plan.upgrade;
 import static dev.rota.coordinator.fixture.Installations.facts;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
 import dev.rota.coordinator.domain.inventory.Survey;

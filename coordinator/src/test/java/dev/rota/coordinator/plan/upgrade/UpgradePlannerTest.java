@@ -2,9 +2,9 @@ package dev.rota.coordinator.plan.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.UpgradeRules.FullStop;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.UpgradeRules.FullStop;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -418,7 +418,7 @@ class UpgradePlannerTest {
     }
 
     private static String describe(Plan.PlannedStep s) {
-        String on = s.on() == dev.rota.contract.PhaseSpec.On.PEER ? "*" : "";
+        String on = s.on() == dev.rota.contract.action.PhaseSpec.On.PEER ? "*" : "";
         return s.phase().label() + on + (s.acts() ? "[" + s.within().toSeconds() + "s]" : "(gate)");
     }
 

@@ -3,8 +3,8 @@ package dev.rota.coordinator.plan.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Version;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.inventory.AddOn;
 import dev.rota.coordinator.domain.inventory.HotFix;
 import dev.rota.coordinator.domain.inventory.NodeObservation;

@@ -2,8 +2,8 @@ package dev.rota.coordinator.rollout.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.MigrationFacts;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.MigrationFacts;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.domain.Mode;

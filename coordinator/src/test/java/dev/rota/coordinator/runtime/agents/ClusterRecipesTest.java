@@ -2,8 +2,8 @@ package dev.rota.coordinator.runtime.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;

@@ -2,8 +2,8 @@ package dev.rota.coordinator.runtime.dispatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.ClusterLimits;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.ClusterLimits;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;

@@ -2,7 +2,7 @@ package dev.rota.coordinator.runtime.drift;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.runtime.agents.LiveNode;

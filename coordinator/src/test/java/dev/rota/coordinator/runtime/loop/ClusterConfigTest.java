@@ -2,7 +2,7 @@ package dev.rota.coordinator.runtime.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;

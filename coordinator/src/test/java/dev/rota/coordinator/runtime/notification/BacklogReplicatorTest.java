@@ -2,7 +2,7 @@ package dev.rota.coordinator.runtime.notification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.notification.NotificationBacklog;
 import dev.rota.coordinator.ledger.Entry;

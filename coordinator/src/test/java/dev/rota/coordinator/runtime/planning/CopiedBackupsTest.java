@@ -2,7 +2,7 @@ package dev.rota.coordinator.runtime.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.plan.rollback.RestorePlanner.Restoring;
 import dev.rota.coordinator.plan.rollback.SavedBackup;

@@ -6,7 +6,7 @@ import static dev.rota.coordinator.service.audit.AuditedShop.BOB;
 import static dev.rota.coordinator.service.audit.AuditedShop.VIC;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.review.ReviewRule;

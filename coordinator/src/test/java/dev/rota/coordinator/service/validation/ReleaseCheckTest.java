@@ -2,8 +2,8 @@ package dev.rota.coordinator.service.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Recipe;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.recipe.Recipe;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package dev.rota.coordinator.sim.operator;
 
 import static dev.rota.coordinator.sim.operator.Client.ADMIN;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.rollout.state.RolloutState;

@@ -3,7 +3,7 @@ package dev.rota.coordinator.sim.operator;
 import static dev.rota.coordinator.sim.operator.RollbackCommandTest.after;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.wire.operator.v1.Remedy;
 import java.util.List;

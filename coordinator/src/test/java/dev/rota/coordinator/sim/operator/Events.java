@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.sim.Agent;
 import dev.rota.coordinator.sim.Fault;
 import java.util.List;

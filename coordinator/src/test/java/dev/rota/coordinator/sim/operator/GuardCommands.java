@@ -3,7 +3,7 @@ package dev.rota.coordinator.sim.operator;
 import static dev.rota.coordinator.sim.operator.Client.ADMIN;
 
 import com.google.protobuf.ByteString;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;

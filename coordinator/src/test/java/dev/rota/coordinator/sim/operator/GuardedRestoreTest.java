@@ -2,7 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.data.RecordedBackup;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.explain.HoldAnswers;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.data.CopyPolicy;

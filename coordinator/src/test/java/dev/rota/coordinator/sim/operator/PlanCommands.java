@@ -2,7 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import static dev.rota.coordinator.sim.operator.Client.ADMIN;
 
-import dev.rota.contract.OperationKind;
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.sim.Breach;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;

@@ -2,8 +2,8 @@ package dev.rota.coordinator.sim.operator;
 
 import static dev.rota.coordinator.sim.operator.Client.ADMIN;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;

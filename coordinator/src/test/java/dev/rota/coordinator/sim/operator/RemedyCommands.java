@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.runtime.loop.Refusal;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.contract.OperationKind;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.OperationKind;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.StepReport;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.contract.Values;
+import dev.rota.contract.template.Values;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.wire.agent.v1.RunStep;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.history.ConfigurationHistory;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.contract.Digest;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Values;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.template.Values;
+import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.sim.NodeModel;
 import dev.rota.wire.agent.v1.Backup;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.contract.Recipes;
+import dev.rota.contract.loader.Recipes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

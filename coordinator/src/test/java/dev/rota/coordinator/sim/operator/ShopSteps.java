@@ -1,8 +1,8 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipes;
-import dev.rota.contract.Values;
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.template.Values;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.sim.Breach;

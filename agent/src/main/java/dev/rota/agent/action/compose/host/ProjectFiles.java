@@ -1,7 +1,7 @@
 package dev.rota.agent.action.compose.host;
 
 import dev.rota.agent.action.compose.model.Container;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;

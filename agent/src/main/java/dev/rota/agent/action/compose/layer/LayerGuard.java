@@ -10,7 +10,7 @@ import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.rule.ContainerLayer.Verdict;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import dev.rota.file.DurableFiles;
 import dev.rota.internal.NoticeFacts;
 import java.io.UncheckedIOException;

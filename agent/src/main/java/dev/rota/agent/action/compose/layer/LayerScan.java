@@ -14,7 +14,7 @@ import dev.rota.agent.action.compose.rule.ContainerLayer;
 import dev.rota.agent.action.compose.rule.ContainerLayer.EmptyMounts;
 import dev.rota.agent.action.compose.rule.ContainerLayer.Verdict;
 import dev.rota.agent.action.compose.rule.MountRules;
-import dev.rota.contract.Digest;
+import dev.rota.contract.text.Digest;
 import dev.rota.file.DurableFiles;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.rota.agent.action.compose.model;
 
-import dev.rota.contract.Labelled;
+import dev.rota.contract.text.Labelled;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

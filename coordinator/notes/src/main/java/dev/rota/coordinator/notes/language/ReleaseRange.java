@@ -1,6 +1,6 @@
 package dev.rota.coordinator.notes.language;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

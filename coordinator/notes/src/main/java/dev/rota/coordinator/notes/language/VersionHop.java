@@ -1,6 +1,6 @@
 package dev.rota.coordinator.notes.language;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 
 /** The source and target versions for which notes are analysed. */
 public record VersionHop(Version from, Version to) {

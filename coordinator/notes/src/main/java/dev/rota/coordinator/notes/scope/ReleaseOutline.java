@@ -1,6 +1,6 @@
 package dev.rota.coordinator.notes.scope;
 
-import dev.rota.contract.Version;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.notes.scope.Heading.Certainty;
 import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.notes.text.BlockKind;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.notes.sql;
 
-import dev.rota.contract.Text;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.notes.sql.SqlStatement.Effect;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.runtime.advice.check;
 
-import dev.rota.contract.Configuration;
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Configuration;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.advice.check;
 
-import dev.rota.contract.Activation;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.catalogue.HopFailure;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.advice.model;
 
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RestorePolicy;

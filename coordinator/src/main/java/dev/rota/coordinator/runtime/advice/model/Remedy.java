@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.advice.model;
 
 import com.google.common.collect.Sets;
-import dev.rota.contract.Phase;
+import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.wire.operator.v1.RemedyStep;

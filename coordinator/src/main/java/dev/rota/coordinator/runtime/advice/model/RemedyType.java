@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.advice.model;
 
+import dev.rota.contract.text.Labelled;
 import dev.rota.coordinator.explain.ControlCommand;
-import dev.rota.contract.Labelled;
 import java.util.Optional;
 
 /** The kinds of remedy. The lower-case name is the value of {@code rota recover --choose}, so a constant must not be renamed. */

@@ -1,12 +1,12 @@
 package dev.rota.coordinator.runtime.advice.model;
 
 import com.google.common.collect.Lists;
-import dev.rota.contract.Activation;
-import dev.rota.contract.Configuration;
-import dev.rota.contract.Phase;
-import dev.rota.contract.Recipe;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.Activation;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Configuration;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.inventory.Inventory;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.advice.source;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.plan.data.DataQuestions;
 import dev.rota.coordinator.runtime.advice.model.DataEffect;
 import dev.rota.coordinator.runtime.advice.model.Direction;

@@ -1,6 +1,6 @@
 package dev.rota.coordinator.runtime.advice.source;
 
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.plan.Operation;

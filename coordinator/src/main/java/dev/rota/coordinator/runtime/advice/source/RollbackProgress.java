@@ -1,8 +1,8 @@
 package dev.rota.coordinator.runtime.advice.source;
 
 import com.google.common.collect.Lists;
-import dev.rota.contract.RefusalCode;
-import dev.rota.contract.Version;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.history.LastUpgrade;

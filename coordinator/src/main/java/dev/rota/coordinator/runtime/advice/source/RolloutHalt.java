@@ -1,7 +1,7 @@
 package dev.rota.coordinator.runtime.advice.source;
 
-import dev.rota.contract.Phase;
-import dev.rota.contract.RefusalCode;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reversibility;

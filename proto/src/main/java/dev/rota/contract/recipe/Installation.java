@@ -1,0 +1,39 @@
+package dev.rota.contract.recipe;
+
+import dev.rota.contract.action.PhaseSpec;
+import dev.rota.contract.action.Query;
+import dev.rota.contract.action.Work;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * How a recipe reaches the installation on a node, outside the phases of a turn.
+ *
+ * @param installed template of the directory the current release lives in; its {@code .rota-artifact} file names the artifact
+ * @param discover finds values for parameters that are not configured; groups {@code name} and {@code value}
+ * @param survey finds facts and warnings for a plan; groups {@code name} and {@code value}
+ * @param hotFixes lists the modules that differ from the installed release
+ * @param sql runs the SQL statements of a plan
+ * @param merge returns what the running product lacks from replaced data
+ * @param secrets where the product keeps secrets that the agent must redact
+ * @param rehearsal tries an upgrade on a copy of the installation
+ */
+public record Installation(
+        String installed,
+        Optional<Query> discover,
+        Optional<Query> survey,
+        Optional<Query> hotFixes,
+        Optional<PhaseSpec> sql,
+        Optional<Work.Run> merge,
+        List<SecretFile> secrets,
+        Optional<RehearsalSpec> rehearsal,
+        Publication releases,
+        Optional<Configuration> configuration) {
+    /**
+     * A file on the node that holds secrets.
+     *
+     * @param path a template; the file need not exist
+     * @param pattern found repeatedly, in multi-line mode; the group {@code value} is a secret
+     */
+    public record SecretFile(String path, String pattern) {}
+}

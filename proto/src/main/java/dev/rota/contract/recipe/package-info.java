@@ -1,0 +1,5 @@
+/** A loaded recipe and its sections. */
+@NullMarked
+package dev.rota.contract.recipe;
+
+import org.jspecify.annotations.NullMarked;
