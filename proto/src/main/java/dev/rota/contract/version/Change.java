@@ -17,11 +17,11 @@ public enum Change implements Labelled {
     public static Change of(Version from, Version to, int seriesParts) {
         int c = to.compareTo(from);
         if (c == 0) {
-            return NONE
+            return NONE;
         }
         if (c < 0) {
-            return DOWNGRADE
+            return DOWNGRADE;
         }
-        return from.sameSeries(to, seriesParts) ? UPDATE : UPGRADE
+        return from.sameSeries(to, seriesParts) ? UPDATE : UPGRADE;
     }
 }
