@@ -22,7 +22,7 @@ class FrozenSourceTest {
         String code = source(SOURCES, FrozenSourceTest::frozen).replaceAll("\\s", "");
 
         assertThat(Digest.sha256(code.getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo("ecaff16f733300a6dee7b4c5e8f3f90c7f32e6229f278945690ed678fff9867d");
+                .isEqualTo("9e1fc7675e4e7d0ef40b8350985ef9f9c180d9a587e6ce8501b81cdf00fb7704");
     }
 
     @Test

@@ -410,7 +410,7 @@ public final class PhaseReader {
     /** A command that could not be read has no main argument. */
     private static String title(Work work) {
         return work instanceof Work.Run run && run.command().isEmpty()
-                ? run.kind()
+                ? "run"
                 : ComposeReader.title(work).orElseGet(work::describe);
     }
 }

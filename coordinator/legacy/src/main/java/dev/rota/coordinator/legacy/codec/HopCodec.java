@@ -22,7 +22,7 @@ public final class HopCodec {
                 mode(r.getMode()),
                 r.getReasonsList().stream().map(ReasonRecord::getCode).toList(),
                 r.getDowngrade(),
-                PlanCodec.decode(r.getArtifact()),
+                r.getArtifact(),
                 decode(r.getWayBack()),
                 r.hasTakesBack() ? Optional.of(decode(r.getTakesBack())) : Optional.empty(),
                 Optional.empty(),

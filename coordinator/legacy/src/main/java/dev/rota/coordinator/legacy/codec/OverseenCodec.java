@@ -67,10 +67,8 @@ public final class OverseenCodec {
                 .setSpentDownUs(micros(p.spent().down()))
                 .setSpentFailed(p.spent().failed());
         p.batches().forEach((batch, a) -> log.putBatches(batch, encode(a)));
-        return Optional.of(OverseenRecord.newBuilder()
-                .addAllKnown(OversightCodec.encodeKnown(o.known()))
-                .setProbe(log)
-                .build());
+        return Optional.of(
+                OverseenRecord.newBuilder().addAllKnown(o.known()).setProbe(log).build());
     }
 
     static Overseen decode(RolloutRecord rollout) {
@@ -89,7 +87,7 @@ public final class OverseenCodec {
                         decode(r.getTotal()),
                         batches,
                         new ProbeLog.Spent(duration(r.getSpentDownUs()), r.getSpentFailed())),
-                OversightCodec.decodeKnown(rollout.getOverseen().getKnownList()));
+                rollout.getOverseen().getKnownList());
     }
 
     private static AvailabilityRecord encode(Availability a) {

@@ -2,14 +2,11 @@ package dev.rota.coordinator.legacy.codec;
 
 import dev.rota.coordinator.legacy.plan.BlockerPlan;
 import dev.rota.coordinator.legacy.plan.Budget;
-import dev.rota.coordinator.legacy.plan.Known;
 import dev.rota.coordinator.legacy.plan.Oversight;
 import dev.rota.coordinator.legacy.plan.ProbePlan;
-import dev.rota.wire.journal.v1.KnownRecord;
 import dev.rota.wire.journal.v1.OversightRecord;
 import dev.rota.wire.journal.v1.ProbePlanRecord;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 public final class OversightCodec {
@@ -27,27 +24,10 @@ public final class OversightCodec {
                         .map(b -> new BlockerPlan(b.getName(), b.getWhat()))
                         .toList(),
                 Duration.ofMillis(r.getBlockedLimitMs()),
-                r.hasBetweenMs() ? Optional.of(Duration.ofMillis(r.getBetweenMs())) : Optional.empty(),
-                decodeKnown(r.getKnownList()));
+                r.hasBetweenMs() ? Optional.of(Duration.ofMillis(r.getBetweenMs())) : Optional.empty());
     }
 
     private static ProbePlan decode(ProbePlanRecord p) {
         return new ProbePlan(p.getWhat(), Duration.ofMillis(p.getEveryMs()), Duration.ofMillis(p.getTimeoutMs()));
-    }
-
-    public static List<KnownRecord> encodeKnown(List<Known> known) {
-        return known.stream()
-                .map(k -> KnownRecord.newBuilder()
-                        .setNode(k.node())
-                        .setCode(k.code())
-                        .setSentence(k.sentence())
-                        .build())
-                .toList();
-    }
-
-    public static List<Known> decodeKnown(List<KnownRecord> known) {
-        return known.stream()
-                .map(k -> new Known(k.getNode(), k.getCode(), k.getSentence()))
-                .toList();
     }
 }

@@ -6,8 +6,6 @@ import dev.rota.coordinator.legacy.contract.Recipe.On;
 import dev.rota.coordinator.legacy.contract.Version;
 import dev.rota.coordinator.legacy.plan.Plan;
 import dev.rota.coordinator.legacy.plan.PlannedHop;
-import dev.rota.coordinator.legacy.plan.Release.ArtifactRef;
-import dev.rota.wire.journal.v1.ArtifactRecord;
 import dev.rota.wire.journal.v1.BatchRecord;
 import dev.rota.wire.journal.v1.PlanRecord;
 import dev.rota.wire.journal.v1.PlannedStepRecord;
@@ -31,10 +29,6 @@ public final class PlanCodec {
                 .setUndo(s.undo());
         s.estimate().ifPresent(e -> b.setEstimateMs(e.toMillis()));
         return b.build();
-    }
-
-    public static ArtifactRef decode(ArtifactRecord a) {
-        return new ArtifactRef(a.getSha256(), a.getSizeBytes(), a.getFileName());
     }
 
     public static Plan decode(PlanRecord r) {
@@ -79,7 +73,7 @@ public final class PlanCodec {
                 HopCodec.mode(r.getMode()),
                 r.getReasonsList().stream().map(ReasonRecord::getCode).toList(),
                 r.getDowngrade(),
-                decode(r.getArtifact()),
+                r.getArtifact(),
                 HopCodec.decode(r.getWayBack()),
                 r.hasTakesBack() ? Optional.of(HopCodec.decode(r.getTakesBack())) : Optional.empty(),
                 r.hasReload() ? Optional.of(r.getReload()) : Optional.empty(),

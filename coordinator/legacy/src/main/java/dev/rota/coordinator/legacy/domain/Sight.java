@@ -3,8 +3,4 @@ package dev.rota.coordinator.legacy.domain;
 import java.util.List;
 import java.util.Optional;
 
-public record Sight(Optional<ProbeSight> probe, List<BlockerAnswer> blockers) {
-    public Sight {
-        blockers = List.copyOf(blockers);
-    }
-}
+public record Sight(Optional<ProbeSight> probe, List<BlockerAnswer> blockers) {}

@@ -127,7 +127,7 @@ final class Health {
             add(Code.VERSION_WRONG, node + " " + runs + ", " + expected + " is expected");
         }
         boolean stays = back || hop.from().equals(hop.to());
-        String artifact = stays ? state.artifactBefore(node) : hop.artifact().sha256();
+        String artifact = stays ? state.artifactBefore(node) : hop.artifact().getSha256();
         if (!own.artifactSha256().equals(artifact) && !((stays || hop.usesLocalRelease()) && artifact.isEmpty())) {
             String has = own.artifactSha256().isEmpty() ? "an unknown artifact" : shortDigest(own.artifactSha256());
             add(Code.ARTIFACT_WRONG, node + " runs from " + has + ", " + shortDigest(artifact) + " is expected");

@@ -4,7 +4,6 @@ import dev.rota.coordinator.legacy.contract.Phase;
 import dev.rota.coordinator.legacy.contract.Version;
 import dev.rota.coordinator.legacy.domain.Admission;
 import dev.rota.coordinator.legacy.domain.Compensation;
-import dev.rota.coordinator.legacy.plan.Known;
 import dev.rota.coordinator.legacy.plan.ManualStep;
 import dev.rota.coordinator.legacy.plan.Plan;
 import dev.rota.coordinator.legacy.plan.PlannedHop;
@@ -16,6 +15,7 @@ import dev.rota.coordinator.legacy.state.RolloutStatus;
 import dev.rota.coordinator.legacy.state.Skip;
 import dev.rota.coordinator.legacy.state.StepRecord;
 import dev.rota.coordinator.legacy.state.Turnback;
+import dev.rota.wire.journal.v1.KnownRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,7 +57,7 @@ public record RolloutState(
         compensations = List.copyOf(compensations);
     }
 
-    public static RolloutState start(String id, Plan plan, String by, Instant at, List<Known> known) {
+    public static RolloutState start(String id, Plan plan, String by, Instant at, List<KnownRecord> known) {
         SortedMap<String, NodeState> nodes = new TreeMap<>();
         plan.members().forEach(m -> nodes.put(m.node(), new NodeState.Waiting()));
         return new RolloutState(
@@ -95,7 +95,7 @@ public record RolloutState(
         int index = plan.hops().indexOf(hop());
         return index == 0
                 ? plan.member(node).artifactSha256()
-                : plan.hops().get(index - 1).artifact().sha256();
+                : plan.hops().get(index - 1).artifact().getSha256();
     }
 
     public NodeState node(String name) {

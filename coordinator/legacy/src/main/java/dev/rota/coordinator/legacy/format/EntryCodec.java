@@ -5,7 +5,6 @@ import dev.rota.coordinator.legacy.codec.CalendarCodec;
 import dev.rota.coordinator.legacy.codec.NodeStateCodec;
 import dev.rota.coordinator.legacy.codec.ObservationCodec;
 import dev.rota.coordinator.legacy.codec.OverseenCodec;
-import dev.rota.coordinator.legacy.codec.OversightCodec;
 import dev.rota.coordinator.legacy.codec.PlanCodec;
 import dev.rota.coordinator.legacy.codec.StepCodec;
 import dev.rota.coordinator.legacy.codec.Times;
@@ -61,7 +60,7 @@ public final class EntryCodec {
                         s.getPlanId(),
                         s.getBy(),
                         Times.instant(s.getAtUs()),
-                        OversightCodec.decodeKnown(s.getKnownList()),
+                        s.getKnownList(),
                         CalendarCodec.decode(s.getAdmission()));
             }
             case ROLLOUT_CHANGED -> decode(request, r.getRolloutChanged());

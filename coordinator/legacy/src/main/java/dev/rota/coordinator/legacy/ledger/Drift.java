@@ -37,7 +37,8 @@ public final class Drift {
     }
 
     private static RecordedNode proven(RolloutState r, PlannedHop hop, Instant at) {
-        return new RecordedNode(hop.to(), hop.artifact().sha256(), r.plan().recipeDigest(), List.of(), at, r.id(), "");
+        return new RecordedNode(
+                hop.to(), hop.artifact().getSha256(), r.plan().recipeDigest(), List.of(), at, r.id(), "");
     }
 
     private static List<String> members(Plan plan) {

@@ -4,21 +4,19 @@ import dev.rota.coordinator.legacy.contract.Version;
 import dev.rota.coordinator.legacy.domain.Admission;
 import dev.rota.coordinator.legacy.domain.Freeze;
 import dev.rota.coordinator.legacy.domain.RecordedNode;
-import dev.rota.coordinator.legacy.plan.Known;
 import dev.rota.coordinator.legacy.plan.Plan;
 import dev.rota.coordinator.legacy.plan.Release;
 import dev.rota.coordinator.legacy.script.RunEvent;
 import dev.rota.coordinator.legacy.script.Script;
 import dev.rota.coordinator.legacy.state.Event;
 import dev.rota.wire.journal.v1.InventoryRecord;
+import dev.rota.wire.journal.v1.KnownRecord;
 import dev.rota.wire.journal.v1.NoteRecord;
 import dev.rota.wire.journal.v1.StandstillRecord;
 import dev.rota.wire.journal.v1.WindowRecord;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 public sealed interface Entry {
     default String requestId() {
@@ -27,17 +25,9 @@ public sealed interface Entry {
 
     record InventoryDeclared(InventoryRecord inventory) implements Entry {}
 
-    record NodesRecorded(InventoryRecord inventory, SortedMap<String, RecordedNode> nodes) implements Entry {
-        public NodesRecorded {
-            nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
-        }
-    }
+    record NodesRecorded(InventoryRecord inventory, SortedMap<String, RecordedNode> nodes) implements Entry {}
 
-    record UndoneByHand(String requestId, String cluster, List<String> ids) implements Entry {
-        public UndoneByHand {
-            ids = List.copyOf(ids);
-        }
-    }
+    record UndoneByHand(String requestId, String cluster, List<String> ids) implements Entry {}
 
     record CoordinatorDeclared(String requestId, String name, String address) implements Entry {}
 
@@ -48,17 +38,9 @@ public sealed interface Entry {
 
     record ReleaseRemoved(String requestId, String product, Version version) implements Entry {}
 
-    record NotesImported(String requestId, String product, List<NoteRecord> notes) implements Entry {
-        public NotesImported {
-            notes = List.copyOf(notes);
-        }
-    }
+    record NotesImported(String requestId, String product, List<NoteRecord> notes) implements Entry {}
 
-    record NotesRemoved(String requestId, String product, List<String> paths) implements Entry {
-        public NotesRemoved {
-            paths = List.copyOf(paths);
-        }
-    }
+    record NotesRemoved(String requestId, String product, List<String> paths) implements Entry {}
 
     record PlanMade(String requestId, Plan plan) implements Entry {}
 
@@ -68,13 +50,9 @@ public sealed interface Entry {
             String planId,
             String by,
             Instant at,
-            List<Known> known,
+            List<KnownRecord> known,
             Admission admission)
-            implements Entry {
-        public RolloutStarted {
-            known = List.copyOf(known);
-        }
-    }
+            implements Entry {}
 
     record WindowAdded(String requestId, WindowRecord window) implements Entry {}
 
@@ -84,11 +62,7 @@ public sealed interface Entry {
 
     record FreezeRemoved(String requestId, String name) implements Entry {}
 
-    record CalendarChanged(String requestId, List<Entry> changes) implements Entry {
-        public CalendarChanged {
-            changes = List.copyOf(changes);
-        }
-    }
+    record CalendarChanged(String requestId, List<Entry> changes) implements Entry {}
 
     record AllHeld(String requestId, StandstillRecord standstill) implements Entry {}
 

@@ -5,20 +5,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 public record FailurePolicy(int retries, Duration backoff, Then then) {
-    public static final int MAX_RETRIES = 20;
     public static final Duration MAX_PAUSE = Duration.ofMinutes(10);
     public static final Duration DEFAULT_BACKOFF = Duration.ofSeconds(10);
     public static final FailurePolicy DEFAULT = new FailurePolicy(0, DEFAULT_BACKOFF, Then.HOLD);
-
-    public FailurePolicy {
-        if (retries < 0 || retries > MAX_RETRIES) {
-            throw new IllegalArgumentException(retries + " retries; there may be 0 to " + MAX_RETRIES);
-        }
-        if (backoff.isNegative() || backoff.isZero() || backoff.compareTo(MAX_PAUSE) > 0) {
-            throw new IllegalArgumentException(
-                    "a pause of " + backoff + " before a retry; it may be up to " + MAX_PAUSE);
-        }
-    }
 
     public enum Then {
         HOLD("hold"),

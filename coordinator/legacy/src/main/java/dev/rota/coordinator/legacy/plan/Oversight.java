@@ -9,20 +9,14 @@ public record Oversight(
         Budget budget,
         List<BlockerPlan> blockers,
         Duration blockedLimit,
-        Optional<Duration> between,
-        List<Known> known) {
+        Optional<Duration> between) {
     public static final Duration BLOCKED_LIMIT = Duration.ofHours(1);
-
-    public Oversight {
-        blockers = List.copyOf(blockers);
-        known = List.copyOf(known);
-    }
 
     public Duration betweenStable() {
         return between.orElse(Duration.ZERO);
     }
 
     public static Oversight none() {
-        return new Oversight(Optional.empty(), Budget.none(), List.of(), BLOCKED_LIMIT, Optional.empty(), List.of());
+        return new Oversight(Optional.empty(), Budget.none(), List.of(), BLOCKED_LIMIT, Optional.empty());
     }
 }

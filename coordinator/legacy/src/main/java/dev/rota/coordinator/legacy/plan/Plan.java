@@ -28,20 +28,6 @@ public record Plan(
         Evidence evidence,
         Policy policy,
         PlanRecord stored) {
-    public Plan {
-        if (hops.isEmpty() || hops.get(0).firstBatch() != 0) {
-            throw new IllegalArgumentException("a plan begins with a hop, and the hop with the first batch");
-        }
-        for (int i = 1; i < hops.size(); i++) {
-            if (!hops.get(i - 1).to().equals(hops.get(i).from())
-                    || hops.get(i - 1).firstBatch() >= hops.get(i).firstBatch()) {
-                throw new IllegalArgumentException("a hop begins where the one before ends");
-            }
-        }
-        hops = List.copyOf(hops);
-        members = List.copyOf(members);
-        batches = List.copyOf(batches);
-    }
 
     public String operation() {
         if (patch().isPresent()) {
@@ -147,9 +133,6 @@ public record Plan(
     public record Member(String node, String member, String zone, Version version, String artifactSha256) {}
 
     public record Batch(String title, List<Lane> lanes, boolean safePoint) {
-        public Batch {
-            lanes = List.copyOf(lanes);
-        }
 
         public Optional<Lane> lane(String node) {
             for (Lane l : lanes) {
@@ -161,11 +144,7 @@ public record Plan(
         }
     }
 
-    public record Lane(String node, List<PlannedStep> steps) {
-        public Lane {
-            steps = List.copyOf(steps);
-        }
-    }
+    public record Lane(String node, List<PlannedStep> steps) {}
 
     public record PlannedStep(
             Phase phase,

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.legacy.plan;
 
 import dev.rota.coordinator.legacy.contract.Version;
+import dev.rota.wire.journal.v1.ArtifactRecord;
 import dev.rota.wire.journal.v1.PatchRecord;
 import dev.rota.wire.journal.v1.ReloadRecord;
 import java.util.List;
@@ -13,13 +14,13 @@ public record PlannedHop(
         Mode mode,
         List<String> reasons,
         boolean downgrade,
-        Release.ArtifactRef artifact,
+        ArtifactRecord artifact,
         WayBack wayBack,
         Optional<TakenBack> takesBack,
         Optional<ReloadRecord> reload,
         Optional<PatchRecord> patch) {
     public boolean usesLocalRelease() {
-        return takesBack.isPresent() && reload.isEmpty() && artifact.equals(Release.ArtifactRef.NONE);
+        return takesBack.isPresent() && reload.isEmpty() && artifact.equals(ArtifactRecord.getDefaultInstance());
     }
 
     public List<String> detached() {

@@ -35,8 +35,4 @@ public record Release(ReleaseRecord stored, Version version, Optional<Withdrawal
     }
 
     public record Withdrawal(String reason, String by, Instant at) {}
-
-    public record ArtifactRef(String sha256, long sizeBytes, String fileName) {
-        public static final ArtifactRef NONE = new ArtifactRef("", 0, "");
-    }
 }

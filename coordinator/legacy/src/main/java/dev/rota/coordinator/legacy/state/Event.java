@@ -7,10 +7,8 @@ import dev.rota.coordinator.legacy.domain.Sight;
 import dev.rota.coordinator.legacy.domain.StepKey;
 import dev.rota.coordinator.legacy.domain.StepReport;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 
 public sealed interface Event {
     Instant at();
@@ -26,17 +24,9 @@ public sealed interface Event {
             SortedMap<String, NodeObservation> view,
             Sight sight,
             Instant at)
-            implements Event {
-        public Looked {
-            view = Collections.unmodifiableSortedMap(new TreeMap<>(view));
-        }
-    }
+            implements Event {}
 
-    record Probed(List<ProbeSpan> spans, Instant at) implements Event {
-        public Probed {
-            spans = List.copyOf(spans);
-        }
-    }
+    record Probed(List<ProbeSpan> spans, Instant at) implements Event {}
 
     record Admitted(Admission admission, Instant at) implements Event {}
 
@@ -44,11 +34,7 @@ public sealed interface Event {
 
     record Controlled(Control control, String by, Instant at) implements Event {}
 
-    record Confirmed(List<String> steps, String by, Instant at) implements Event {
-        public Confirmed {
-            steps = List.copyOf(steps);
-        }
-    }
+    record Confirmed(List<String> steps, String by, Instant at) implements Event {}
 
     enum Control {
         PAUSE,

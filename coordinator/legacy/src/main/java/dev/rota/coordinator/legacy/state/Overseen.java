@@ -1,16 +1,16 @@
 package dev.rota.coordinator.legacy.state;
 
-import dev.rota.coordinator.legacy.plan.Known;
+import dev.rota.wire.journal.v1.KnownRecord;
 import java.time.Instant;
 import java.util.List;
 
-public record Overseen(ProbeLog probe, List<Known> known) {
+public record Overseen(ProbeLog probe, List<KnownRecord> known) {
     public Overseen {
         known = List.copyOf(known);
     }
 
-    public static Overseen begin(Instant at, List<Known> known) {
-        boolean down = known.stream().anyMatch(k -> k.code().equals(Known.PROBE_FAILS));
+    public static Overseen begin(Instant at, List<KnownRecord> known) {
+        boolean down = known.stream().anyMatch(k -> k.getCode().equals("PROBE_FAILS"));
         return new Overseen(ProbeLog.begin(at, down), known);
     }
 
@@ -23,6 +23,7 @@ public record Overseen(ProbeLog probe, List<Known> known) {
     }
 
     public boolean known(String node, Problem.Code code) {
-        return known.stream().anyMatch(k -> k.node().equals(node) && k.code().equals(code.name()));
+        return known.stream()
+                .anyMatch(k -> k.getNode().equals(node) && k.getCode().equals(code.name()));
     }
 }
