@@ -46,7 +46,7 @@ public record Settings(
     /** A recipe with the values of its parameters. */
     public record BoundRecipe(Recipe recipe, Map<String, String> parameters) {}
 
-    /** Like {@link #user()}, for another recipe. */
+    /** The user as whom a recipe runs its commands on a node; empty for the agent's own. */
     public static String user(Recipe recipe, String node, Map<String, String> parameters) {
         Map<String, String> values = new TreeMap<>(parameters);
         values.put(Values.NODE_NAME, node);

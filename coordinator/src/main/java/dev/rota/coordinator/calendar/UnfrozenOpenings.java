@@ -25,8 +25,7 @@ final class UnfrozenOpenings extends LookaheadIterator<Opening> {
     }
 
     @Override
-    @Nullable
-    Opening find() {
+    @Nullable Opening find() {
         while (rest != null || all.hasNext()) {
             Opening whole = rest == null ? all.next() : rest;
             Opening piece = first(whole);

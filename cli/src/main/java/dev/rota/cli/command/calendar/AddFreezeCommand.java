@@ -67,16 +67,14 @@ public final class AddFreezeCommand extends RemoteCommand {
                 paramLabel = "TIME",
                 converter = TimeArgument.Converter.class,
                 description = "End of the freeze. A date alone means the end of that day.")
-        @Nullable
-        TimeArgument to;
+        @Nullable TimeArgument to;
 
         @Option(
                 names = "--for",
                 paramLabel = "TIME",
                 converter = LengthConverter.class,
                 description = "Duration from the start, such as 2h or 14d.")
-        @Nullable
-        Duration length;
+        @Nullable Duration length;
     }
 
     @Option(
@@ -97,8 +95,7 @@ public final class AddFreezeCommand extends RemoteCommand {
             names = "--zone",
             paramLabel = "ZONE",
             description = "Time zone of dates and local times, such as Europe/Berlin. Default: this host's.")
-    @Nullable
-    ZoneId zone;
+    @Nullable ZoneId zone;
 
     @Mixin
     ScopeOptions scope = new ScopeOptions();

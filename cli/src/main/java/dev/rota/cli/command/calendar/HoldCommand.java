@@ -36,13 +36,11 @@ import picocli.CommandLine.Option;
         footer = {"  rota hold --all 'the storage is failing'", "  rota hold", "  rota hold --release"})
 public final class HoldCommand extends RemoteCommand {
     @ArgGroup
-    @Nullable
-    Change change;
+    @Nullable Change change;
 
     static final class Change {
         @Option(names = "--all", paramLabel = "REASON", description = "Pause all rollouts, with this reason.")
-        @Nullable
-        String reason;
+        @Nullable String reason;
 
         @Option(names = "--release", description = "Resume all rollouts, subject to windows and freezes.")
         boolean release;

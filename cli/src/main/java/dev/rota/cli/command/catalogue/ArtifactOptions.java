@@ -40,15 +40,13 @@ public final class ArtifactOptions {
             paramLabel = "URL",
             description = "The artifact's http or https URL. It is downloaded and verified on this host. Needs"
                     + " --sha256.")
-    @Nullable
-    String url;
+    @Nullable String url;
 
     @Option(
             names = "--image",
             paramLabel = "NAME:TAG",
             description = "A container image. The tag is resolved to its digest now, and each node pulls that digest.")
-    @Nullable
-    String image;
+    @Nullable String image;
 
     private @Nullable ReleaseBundle bundle;
 

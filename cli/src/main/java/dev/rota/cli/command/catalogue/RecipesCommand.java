@@ -42,8 +42,7 @@ public final class RecipesCommand extends CommandGroup {
                 paramLabel = "DIR",
                 description =
                         "Also load the recipes in this directory. They replace built-in recipes of the same name.")
-        @Nullable
-        Path path;
+        @Nullable Path path;
 
         Recipes load() {
             if (path != null && !Files.isDirectory(path)) {

@@ -55,8 +55,7 @@ public final class ApplyCommand extends RemoteCommand {
             fallbackValue = "any",
             hidden = true,
             description = "Planning options; rejected here.")
-    @Nullable
-    String binding;
+    @Nullable String binding;
 
     @Mixin
     IfNeeded ifNeeded = new IfNeeded();

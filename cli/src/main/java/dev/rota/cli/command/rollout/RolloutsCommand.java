@@ -95,8 +95,7 @@ public final class RolloutsCommand extends CommandGroup {
                 names = "--html",
                 paramLabel = "FILE",
                 description = "Write a self-contained page with the timeline to this file, replacing it.")
-        @Nullable
-        Path html;
+        @Nullable Path html;
 
         @Override
         public void validate() {
