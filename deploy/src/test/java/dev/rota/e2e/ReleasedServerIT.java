@@ -36,8 +36,7 @@ class ReleasedServerIT {
             image wiki:2.0.0 2.0.0
             echo before > /srv/wiki/db/row
             apt-get install -y "$1"
-            rota-coordinator init
-            $(rota tokens create --cluster wiki 2> /dev/null) --recipe compose --parameter compose=wiki/web
+            rota-coordinator init --local --yes
             cat >> /etc/rota/coordinator.yaml <<'END'
             releases: {check: 10s, insecure_registries: ["n1:5000"]}
             policies: {wiki: {window: nights, apply: patch}}
@@ -46,10 +45,10 @@ class ReleasedServerIT {
             until rota nodes | grep ' yes '; do sleep 1; done
             rota windows add nights --start 2099-01-04T02:00 --duration 4h --zone UTC
             rota releases fetch wiki 2.0.0
-            rota releases review compose 2.0.0 --accept
+            rota releases review compose.wiki 2.0.0 --accept
             rota upgrade wiki --to 2.0.0 --stable 0s --yes
             """;
-    private static final String WAITING_SCRIPT = """
+    private static final String SCRIPTS = """
             rota windows add sunday --start 2099-01-11T02:00 --duration 4h --zone UTC
             cat > /srv/sunday.yaml <<'END'
             name: sunday
@@ -59,6 +58,9 @@ class ReleasedServerIT {
               - restart: {cluster: wiki, mode: full-stop, stable: 0s}
             END
             rota run /srv/sunday.yaml
+            rota windows add weekly --start 2099-01-12T02:00 --duration 4h --zone UTC
+            echo '{name: weekly, in-window: weekly, repeat: true, steps: [{announce: The week begins}]}' > /srv/weekly.yaml
+            rota run /srv/weekly.yaml
             """;
     private static final String STATE =
             "docker compose exec web busybox cat /www/version; cat data/schema db/row; policies";
@@ -92,7 +94,7 @@ class ReleasedServerIT {
 
     @Test
     void aSelfUpgradeKeepsThePolicyTheReviewAndTheBackup() throws IOException, InterruptedException {
-        sh("image wiki:2.0.1 2.0.1; rota releases fetch wiki 2.0.1; rota releases review compose 2.0.1 --accept");
+        sh("image wiki:2.0.1 2.0.1; rota releases fetch wiki 2.0.1; rota releases review compose.wiki 2.0.1 --accept");
         String containers = sh("containers");
 
         rota("self-upgrade --apply --wait --package " + current, DONE);
@@ -109,12 +111,12 @@ class ReleasedServerIT {
 
     /** A self-upgrade waits for the end of all rollouts and runs, so the package is installed manually. */
     @Test
-    void aHeldRolloutAndAWaitingScriptSurviveTheNewVersion() throws IOException, InterruptedException {
-        sh(WAITING_SCRIPT);
+    void aHeldRolloutAndTheScriptsSurviveTheNewVersion() throws IOException, InterruptedException {
+        sh(SCRIPTS);
         sh("""
                 image wiki:3.0.0 3.0.0 'echo 3 > /data/schema; echo "error: the migration failed"; exit 1'
                 rota releases fetch wiki 3.0.0
-                rota releases review compose 3.0.0 --accept
+                rota releases review compose.wiki 3.0.0 --accept
                 """);
         rota("upgrade wiki --to 3.0.0 --stable 0s --on-failure hold --yes", HELD);
         JsonObject hold = hold();
@@ -130,8 +132,11 @@ class ReleasedServerIT {
         rota("rollback wiki --accept-loss --yes", DONE);
         assertThat(sh("stays; " + STATE)).isEqualTo("2.0.0\n2\nbefore\nunless-stopped");
 
-        sh("image wiki:2.0.1 2.0.1; rota releases fetch wiki 2.0.1; rota releases review compose 2.0.1 --accept");
+        sh("image wiki:2.0.1 2.0.1; rota releases fetch wiki 2.0.1; rota releases review compose.wiki 2.0.1 --accept");
         runTheWaitingScript();
+        sh("rota windows add weekly --start $(date -u +%FT%R) --duration 12h --zone UTC --replace");
+        await().atMost(Scene.LONG)
+                .untilAsserted(() -> assertThat(sh("rota run list weekly")).containsPattern("weekly-\\d+ .*succeeded"));
         openTheWindow();
         assertThat(sh("stays; " + STATE)).isEqualTo("2.0.1\n2\nbefore\nunless-stopped");
     }

@@ -47,9 +47,16 @@ class CompatibilityTest {
         }
     }
 
+    static List<String> releases() throws IOException {
+        return Files.readAllLines(Path.of("../deploy/lib/releases.txt")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
+    }
+
     /** The archive holds the golden descriptors of that commit, and is never rewritten. */
     @ParameterizedTest
-    @MethodSource("dev.rota.contract.loader.ReleasedContractTest#releases")
+    @MethodSource("releases")
     void theContractsOfAReleaseStillHold(String release) throws IOException {
         List<FileDescriptor> current = WireFiles.all();
         try (FileSystem zip =

@@ -281,7 +281,7 @@ final class ConsoleTest {
         String token = admin.field("/", "csrf");
         assertThat(admin.post("/clusters/chat/plan", "csrf", token, "to", "1.1", "stable", "soon")
                         .body())
-                .contains("such as 30s");
+                .contains("is not a duration");
         assertThat(admin.post("/clusters/chat/plan", "csrf", token, "to", "x".repeat(40_000))
                         .statusCode())
                 .isEqualTo(400);

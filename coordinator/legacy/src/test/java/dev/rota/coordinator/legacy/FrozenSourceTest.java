@@ -22,7 +22,7 @@ class FrozenSourceTest {
         String code = source(SOURCES, FrozenSourceTest::frozen).replaceAll("\\s", "");
 
         assertThat(Digest.sha256(code.getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo("9e1fc7675e4e7d0ef40b8350985ef9f9c180d9a587e6ce8501b81cdf00fb7704");
+                .isEqualTo("e733e42bd20bdcd7f90b05bc00dec51280ebf1557316ba25f530d722492ff652");
     }
 
     @Test

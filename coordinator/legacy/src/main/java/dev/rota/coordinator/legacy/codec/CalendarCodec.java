@@ -4,6 +4,7 @@ import dev.rota.coordinator.legacy.contract.Phase;
 import dev.rota.coordinator.legacy.domain.Admission;
 import dev.rota.coordinator.legacy.domain.Calendar;
 import dev.rota.coordinator.legacy.domain.Freeze;
+import dev.rota.coordinator.legacy.domain.Times;
 import dev.rota.coordinator.legacy.ledger.Entry;
 import dev.rota.coordinator.legacy.plan.Binding;
 import dev.rota.wire.journal.v1.AdmissionRecord;

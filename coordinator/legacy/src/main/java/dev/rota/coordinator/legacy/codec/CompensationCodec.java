@@ -1,6 +1,7 @@
 package dev.rota.coordinator.legacy.codec;
 
 import dev.rota.coordinator.legacy.domain.Compensation;
+import dev.rota.coordinator.legacy.domain.Times;
 import dev.rota.coordinator.legacy.ledger.ClusterFacts;
 import dev.rota.wire.journal.v1.CompensationRecord;
 import dev.rota.wire.journal.v1.LeftOverRecord;

@@ -4,6 +4,7 @@ import dev.rota.coordinator.legacy.domain.BlockerAnswer;
 import dev.rota.coordinator.legacy.domain.ProbeSight;
 import dev.rota.coordinator.legacy.domain.ProbeSpan;
 import dev.rota.coordinator.legacy.domain.Sight;
+import dev.rota.coordinator.legacy.domain.Times;
 import dev.rota.coordinator.legacy.state.Availability;
 import dev.rota.coordinator.legacy.state.GateTrace;
 import dev.rota.coordinator.legacy.state.Overseen;

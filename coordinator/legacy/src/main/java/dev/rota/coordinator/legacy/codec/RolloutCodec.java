@@ -1,6 +1,7 @@
 package dev.rota.coordinator.legacy.codec;
 
 import dev.rota.coordinator.legacy.domain.Admission;
+import dev.rota.coordinator.legacy.domain.Times;
 import dev.rota.coordinator.legacy.engine.RolloutState;
 import dev.rota.coordinator.legacy.plan.Plan;
 import dev.rota.coordinator.legacy.state.Facts;

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.legacy.codec;
 
+import dev.rota.coordinator.legacy.domain.Times;
 import dev.rota.coordinator.legacy.state.RolloutStatus;
 import dev.rota.wire.journal.v1.AbortedRecord;
 import dev.rota.wire.journal.v1.BarredRecord;

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.legacy.codec;
 
+import dev.rota.coordinator.legacy.domain.Times;
 import dev.rota.coordinator.legacy.state.Skip;
 import dev.rota.coordinator.legacy.state.Turnback;
 import dev.rota.wire.journal.v1.SkipRecord;

@@ -1,7 +1,7 @@
 package dev.rota.coordinator.legacy.format;
 
-import dev.rota.coordinator.legacy.codec.Times;
 import dev.rota.coordinator.legacy.contract.Version;
+import dev.rota.coordinator.legacy.domain.Times;
 import dev.rota.coordinator.legacy.ledger.Entry;
 import dev.rota.coordinator.legacy.plan.Release;
 import dev.rota.wire.journal.v1.NotesImportedRecord;

@@ -1,8 +1,8 @@
 package dev.rota.coordinator.legacy.format;
 
-import dev.rota.coordinator.legacy.codec.Times;
 import dev.rota.coordinator.legacy.contract.Version;
 import dev.rota.coordinator.legacy.domain.RecordedNode;
+import dev.rota.coordinator.legacy.domain.Times;
 import dev.rota.wire.journal.v1.NodesRecordedRecord;
 import dev.rota.wire.journal.v1.RecordedNodeRecord;
 import java.util.List;

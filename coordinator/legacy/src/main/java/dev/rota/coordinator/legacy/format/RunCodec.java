@@ -1,7 +1,7 @@
 package dev.rota.coordinator.legacy.format;
 
 import dev.rota.coordinator.legacy.codec.PlanCodec;
-import dev.rota.coordinator.legacy.codec.Times;
+import dev.rota.coordinator.legacy.domain.Times;
 import dev.rota.coordinator.legacy.ledger.Entry;
 import dev.rota.coordinator.legacy.script.Run;
 import dev.rota.coordinator.legacy.script.RunEvent;

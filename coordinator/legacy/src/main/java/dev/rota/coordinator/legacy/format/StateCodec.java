@@ -4,7 +4,7 @@ import dev.rota.coordinator.legacy.codec.CalendarCodec;
 import dev.rota.coordinator.legacy.codec.CompensationCodec;
 import dev.rota.coordinator.legacy.codec.PlanCodec;
 import dev.rota.coordinator.legacy.codec.RolloutCodec;
-import dev.rota.coordinator.legacy.codec.Times;
+import dev.rota.coordinator.legacy.domain.Times;
 import dev.rota.coordinator.legacy.engine.RolloutState;
 import dev.rota.coordinator.legacy.ledger.ClusterFacts;
 import dev.rota.coordinator.legacy.ledger.CoordinatorState;

@@ -1,9 +1,9 @@
 package dev.rota.coordinator.legacy.ledger;
 
-import dev.rota.coordinator.legacy.codec.Times;
 import dev.rota.coordinator.legacy.domain.Admission;
 import dev.rota.coordinator.legacy.domain.Calendar;
 import dev.rota.coordinator.legacy.domain.Freeze;
+import dev.rota.coordinator.legacy.domain.Times;
 import dev.rota.coordinator.legacy.engine.Engine;
 import dev.rota.coordinator.legacy.engine.RolloutState;
 import dev.rota.coordinator.legacy.engine.Transition;

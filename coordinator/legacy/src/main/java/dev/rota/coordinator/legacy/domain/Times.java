@@ -1,4 +1,4 @@
-package dev.rota.coordinator.legacy.codec;
+package dev.rota.coordinator.legacy.domain;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
