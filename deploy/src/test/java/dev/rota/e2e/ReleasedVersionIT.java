@@ -93,15 +93,18 @@ class ReleasedVersionIT {
             install(current, "rota");
             assertThat(rota.rota("restart", "shop", "--dry-run").output()).contains(STEP);
 
+            install(current, "rota-agent");
+            rota.stopAgent("n1");
+            rota.startAgent("n1");
+            await("the old coordinator is refused")
+                    .until(() -> Files.readString(rota.agentLog("n1")).contains(STEP));
+
             install(current, "rota-coordinator");
             rota.killCoordinator();
             rota.startCoordinator();
             await("the old agent is refused")
-                    .until(() -> Files.readString(rota.agentLog("n1")).contains(STEP));
+                    .until(() -> Files.readString(rota.agentLog("n2")).contains(STEP));
 
-            install(current, "rota-agent");
-            rota.stopAgent("n1");
-            rota.startAgent("n1");
             restartAgent(rota, "n2");
             assertSameRollout(rota.rollout(), held);
             stage.product().heal();

@@ -13,6 +13,7 @@ import dev.rota.agent.job.store.RevokedNodes;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.internal.DaemonThreads;
 import dev.rota.internal.KnownCoordinators;
+import dev.rota.internal.Predecessor;
 import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.CoordinatorAddresses;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
@@ -373,6 +374,10 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
     private void welcome(
             LinkSession from, String coordinator, Welcome welcome, JobManager steps, ObservationQueue looks)
             throws IOException {
+        if (Predecessor.isNewerThan(welcome.getCoordinatorVersion())) {
+            from.end(Predecessor.refusal("the coordinator"));
+            return;
+        }
         if (!terms.admit(welcome.getTerm())) {
             from.end("its term " + welcome.getTerm() + " is stale: this agent has seen term " + terms.highest());
             return;

@@ -2,7 +2,7 @@ package dev.rota.cli.client;
 
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.contract.protocol.RefusalCode;
-import dev.rota.internal.PreviousRelease;
+import dev.rota.internal.Predecessor;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.AccessControlGrpc;
@@ -200,11 +200,11 @@ public final class OperatorClient implements AutoCloseable {
     /** An older coordinator would ignore the options that it does not know. */
     private void requireSupportedLeader() {
         CoordinatorList list = coordinators();
-        boolean supported = list.getFeatureLevel() >= PreviousRelease.FEATURE_LEVEL
+        boolean supported = list.getFeatureLevel() >= Predecessor.FEATURE_LEVEL
                 || list.getCoordinatorsList().stream()
-                        .anyMatch(member -> member.getSupportedFeatureLevel() > PreviousRelease.FEATURE_LEVEL);
+                        .anyMatch(member -> member.getSupportedFeatureLevel() > Predecessor.FEATURE_LEVEL);
         if (!supported) {
-            throw CommandFailure.refused(RefusalCode.FEATURE_LEVEL.name(), PreviousRelease.refusal("the coordinator"));
+            throw CommandFailure.refused(RefusalCode.FEATURE_LEVEL.name(), Predecessor.refusal("the coordinator"));
         }
     }
 

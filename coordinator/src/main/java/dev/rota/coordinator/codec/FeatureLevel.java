@@ -1,6 +1,6 @@
 package dev.rota.coordinator.codec;
 
-import dev.rota.internal.PreviousRelease;
+import dev.rota.internal.Predecessor;
 
 /** Feature levels: the highest journal format that the coordinators may write. */
 public final class FeatureLevel {
@@ -8,7 +8,7 @@ public final class FeatureLevel {
     public static final int INITIAL = 6;
 
     /** The level of the previous release. Nothing is decided below it. */
-    public static final int PREVIOUS = PreviousRelease.FEATURE_LEVEL;
+    public static final int PREVIOUS = Predecessor.FEATURE_LEVEL;
 
     /** The first level that stores what Rota 1.4.0 adds, such as the backup after the last write of a full stop. */
     public static final int KEPT_WRITES = 11;

@@ -26,7 +26,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
-/** The replicated state, the event loop that changes it, and those who are told of changes. */
+/** The replicated state, the event loop that changes it, and the listeners of its changes. */
 final class StateWiring {
     final ScheduledExecutorService loop;
     final Executor post;

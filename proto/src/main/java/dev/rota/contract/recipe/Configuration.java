@@ -28,7 +28,7 @@ public record Configuration(
         Optional<PhaseSpec> restartMaster,
         Map<String, String> when)
         implements Conditional {
-    /** The value of {@code rewrites} for a product whose own changes cannot be told from edits. */
+    /** The value of {@code rewrites} for a product whose own changes cannot be distinguished from edits. */
     public static final String NO_LINE = "(?!)";
 
     /** Whether the product's own changes of its files look like edits. */

@@ -5,7 +5,7 @@ import dev.rota.contract.version.PathRule;
 import java.util.Optional;
 
 /**
- * The sections {@code version} and {@code path}: how a product's releases are told apart, and in which order they are installed.
+ * The sections {@code version} and {@code path}: how a product's releases are identified, and in which order they are installed.
  *
  * @param seriesParts how many leading version components make a series
  * @param detect finds the running version

@@ -1,12 +1,11 @@
 package dev.rota.coordinator.runtime.inventory;
 
-import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
-import dev.rota.internal.PreviousRelease;
+import dev.rota.internal.Predecessor;
 import dev.rota.wire.agent.v1.Hello;
 import java.util.HashMap;
 import java.util.Map;
@@ -36,11 +35,8 @@ public final class AgentRoster {
 
     /** Why an agent may not connect; empty if it may. Thread-safe. */
     public Optional<String> refusal(String node, Hello hello) {
-        boolean tooOld = Version.tryParse(hello.getAgentVersion())
-                .filter(version -> version.compareTo(PreviousRelease.VERSION) < 0)
-                .isPresent();
-        if (tooOld) {
-            return Optional.of(PreviousRelease.refusal("the agent of node '" + node + "'"));
+        if (Predecessor.isNewerThan(hello.getAgentVersion())) {
+            return Optional.of(Predecessor.refusal("the agent of node '" + node + "'"));
         }
         Optional<Inventory.Cluster> cluster = config.inventory().clusterOf(node);
         if (cluster.isEmpty()) {

@@ -8,7 +8,7 @@ import dev.rota.coordinator.port.ArtifactPeers;
 import dev.rota.coordinator.port.Journal;
 import dev.rota.coordinator.port.Leadership;
 import dev.rota.coordinator.port.NotLeaderException;
-import dev.rota.internal.PreviousRelease;
+import dev.rota.internal.Predecessor;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -273,7 +273,7 @@ public final class CoordinatorMembers implements Leadership {
             return Optional.empty();
         }
         String sentence = level < FeatureLevel.PREVIOUS
-                ? PreviousRelease.refusal(coordinator)
+                ? Predecessor.refusal(coordinator)
                 : coordinator + " supports feature level " + level + ", and the journal is at level " + featureLevel()
                         + "; upgrade it first";
         return Optional.of(new Refusal(Refusal.Kind.REFUSED, RefusalCode.FEATURE_LEVEL, sentence));
