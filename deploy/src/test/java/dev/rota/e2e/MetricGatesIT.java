@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Prometheus judges the sample product under load: a good release passes, and one that fails requests stops at the canary. */
-@Tag("soak")
+@Tag("engine")
 class MetricGatesIT {
     private static final int ENDED_BADLY = 6;
     private static final String ERROR_RATIO = """

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Release policies on three real coordinators, with a signed mirror and two clusters of a product that consists of one file. */
-@Tag("soak")
+@Tag("engine")
 class PolicyIT {
     private static final String SET_UP = """
             trap 'for pid in $(jobs -p); do kill "$pid" || true; done; wait; tail -n 20 ./*.log events' EXIT

@@ -38,7 +38,7 @@ class RabbitIT {
     }
 
     @Test
-    @Tag("soak")
+    @Tag("quorum")
     void everyNodeIsRestartedInItsTurnAndNoConfirmedMessageIsLost() throws IOException, InterruptedException {
         try (var stage = Scene.started(directory, RabbitProduct::fromDebian)) {
             Product product = stage.product();

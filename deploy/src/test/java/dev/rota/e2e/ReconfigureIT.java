@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Edits of the sample product's file, under load. The product has no reload, so each is activated by a restart. */
-@Tag("soak")
+@Tag("engine")
 class ReconfigureIT {
     private static final String SECTION = """
             configuration:
