@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "patch",
         header = "Plan operating system updates, node by node.",
-        description = "Plan operating system package updates (apt or dnf). Each node in turn is backed up, drained,"
+        description = "Plan operating system package updates (apt or dnf). Each node in turn is drained,"
                 + " removed from the cluster, stopped, updated, rebooted if needed, started and checked for"
                 + " health. The plan lists the updates available on the nodes, and exactly those versions are"
                 + " installed. Held packages are not changed. Automatic updates are suspended until all nodes"

@@ -7,10 +7,10 @@ import picocli.CommandLine.Command;
 @Command(
         name = "restart",
         header = "Plan a restart of a cluster, node by node.",
-        description = "Plan a rolling restart. Each node in turn is backed up, drained, removed from the cluster,"
+        description = "Plan a rolling restart. Each node in turn is drained, removed from the cluster,"
                 + " stopped, started and checked for health. Nothing is installed, and the service stays up. If"
                 + " it cannot stay up, as with a single node, the plan is refused unless you accept the outage"
-                + " with --mode full-stop.",
+                + " with --mode full-stop. A node is backed up only if the plan says so.",
         footer = {
             "  rota restart chat",
             "  rota restart chat --apply",
