@@ -214,8 +214,12 @@ public sealed interface Work {
         }
     }
 
-    /** Restores what {@link Archive} saved, after checking its digest. */
-    record Restore(String from, String to) implements Work {
+    /**
+     * Restores what {@link Archive} saved, after checking its digest.
+     *
+     * @param against the directories that the recipe will replace with the unpacked ones; only what differs from them is needed
+     */
+    record Restore(String from, String to, List<String> against) implements Work {
         @Override
         public String describe() {
             return "restore " + from;
@@ -223,7 +227,7 @@ public sealed interface Work {
 
         @Override
         public Restore expand(Substitution values) {
-            return new Restore(values.text(from), values.text(to));
+            return new Restore(values.text(from), values.text(to), values.texts(against));
         }
 
         @Override

@@ -191,7 +191,7 @@ class RecipeLoaderTest {
                 .containsExactly(
                         new Work.Link("${root}/current", "${root}/${release.version}"),
                         new Work.Copy("${root}/a", "${root}/b"),
-                        new Work.Restore("${backup.dir}/data.tar.gz", "${root}/data"));
+                        new Work.Restore("${backup.dir}/data.tar.gz", "${root}/data", List.of()));
         assertThat(works(Phase.MIGRATE))
                 .containsExactly(new Work.Http(
                         "POST",

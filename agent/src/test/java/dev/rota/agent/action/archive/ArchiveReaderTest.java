@@ -119,7 +119,7 @@ class ArchiveReaderTest {
         Path link = Files.createSymbolicLink(dir.resolve("files/disk2"), Path.of("/mnt/disk2"));
         String archive = dir.resolve("backup.tar.gz").toString();
         bench.perform(new Work.Archive(List.of("${root}/files"), archive));
-        bench.perform(new Work.Restore(archive, "${root}/restored"));
+        bench.perform(new Work.Restore(archive, "${root}/restored", List.of()));
         assertThat(Files.readSymbolicLink(dir.resolve("restored/files/disk2"))).isEqualTo(Files.readSymbolicLink(link));
         assertThat(Files.getPosixFilePermissions(dir.resolve("restored")))
                 .as("nobody else sees what was out of sight where it came from")
@@ -291,7 +291,7 @@ class ArchiveReaderTest {
         Files.writeString(dir.resolve("data/table"), "damaged");
         Files.writeString(dir.resolve("data/extra"), "of the new release");
         Files.delete(dir.resolve("config.yml"));
-        bench.perform(new Work.Restore("${root}/backup/b.tar.gz", "${root}"));
+        bench.perform(new Work.Restore("${root}/backup/b.tar.gz", "${root}", List.of()));
         assertThat(dir.resolve("data/table")).hasContent("rows");
         assertThat(dir.resolve("data/extra")).doesNotExist();
         assertThat(dir.resolve("config.yml")).hasContent("setting: 1");
@@ -310,7 +310,7 @@ class ArchiveReaderTest {
         Files.move(dir.resolve("data"), dir.resolve("elsewhere"));
         Files.createSymbolicLink(dir.resolve("data"), Path.of("elsewhere"));
         Files.writeString(dir.resolve("elsewhere/table"), "damaged");
-        bench.perform(new Work.Restore("${root}/backup/b.tar.gz", "${root}"));
+        bench.perform(new Work.Restore("${root}/backup/b.tar.gz", "${root}", List.of()));
         assertThat(Files.readSymbolicLink(dir.resolve("data"))).isEqualTo(Path.of("elsewhere"));
         assertThat(dir.resolve("elsewhere/table")).hasContent("rows");
     }
@@ -324,7 +324,8 @@ class ArchiveReaderTest {
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);
         Files.writeString(dir.resolve("data/table"), "as it is now");
-        assertFails(new Work.Restore(file.toString(), "${root}"), StepCode.DIGEST_MISMATCH, "expected SHA-256");
+        assertFails(
+                new Work.Restore(file.toString(), "${root}", List.of()), StepCode.DIGEST_MISMATCH, "expected SHA-256");
         assertThat(dir.resolve("data/table")).hasContent("as it is now");
     }
 
@@ -346,7 +347,7 @@ class ArchiveReaderTest {
         product();
         bench.perform(archive("${root}/data", "${root}/config.yml", "${root}/data"));
         Files.delete(dir.resolve("data/table"));
-        bench.perform(new Work.Restore("${root}/backup/b.tar.gz", "${root}"));
+        bench.perform(new Work.Restore("${root}/backup/b.tar.gz", "${root}", List.of()));
         assertThat(dir.resolve("data/table")).hasContent("rows");
     }
 

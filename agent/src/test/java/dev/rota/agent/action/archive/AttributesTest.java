@@ -96,8 +96,8 @@ class AttributesTest {
                 setfacl -R -m u:37:rwx files; setfacl -m d:u:37:rwx files; setfattr -x user.bytes files
                 """);
 
-        bench.perform(new Work.Restore("${root}/b.tar.gz", "${root}/other"));
-        bench.perform(new Work.Restore("${root}/b.tar.gz", "${root}"));
+        bench.perform(new Work.Restore("${root}/b.tar.gz", "${root}/other", List.of()));
+        bench.perform(new Work.Restore("${root}/b.tar.gz", "${root}", List.of()));
         bench.perform(new Work.Copy("${root}/files", "${root}/other/copy"));
 
         for (String tree : List.of("other/files", "files", "other/copy", "gnu/files")) {
@@ -125,7 +125,7 @@ class AttributesTest {
         Shell.run(dir, "setfacl -m u:38:- files/shared/plain/file");
 
         backUp("b.tar.zst");
-        bench.perform(new Work.Restore("${root}/b.tar.zst", "${root}/restored"));
+        bench.perform(new Work.Restore("${root}/b.tar.zst", "${root}/restored", List.of()));
 
         assertThat(Bulk.of(dir.resolve("b.tar.zst"))).hasSize(1);
         assertThat(describe("restored/files")).isEqualTo(describe("files"));
@@ -144,7 +144,7 @@ class AttributesTest {
         throughTheTreeOfACopy();
         Shell.run(dir, "setfacl -R -m u:37:r files");
 
-        bench.perform(new Work.Restore("${root}/backup/b.tar.zst", "${root}"));
+        bench.perform(new Work.Restore("${root}/backup/b.tar.zst", "${root}", List.of()));
 
         assertThat(describe("files")).isEqualTo(expected);
     }
@@ -163,7 +163,7 @@ class AttributesTest {
             throughTheTreeOfACopy();
         }
 
-        bench.perform(new Work.Restore("${root}/backup/b.tar.gz", "${root}"));
+        bench.perform(new Work.Restore("${root}/backup/b.tar.gz", "${root}", List.of()));
 
         assertThat(Shell.run(dir, acls)).isEqualTo(before);
         assertThat(Shell.run(dir, "cat files/private; getfattr -d files/private"))

@@ -397,7 +397,7 @@ class PrecopyTest {
     }
 
     private void assertRestores() throws ActionFailure, IOException, InterruptedException {
-        bench.perform(new Work.Restore(archive.toString(), "${root}/restored"));
+        bench.perform(new Work.Restore(archive.toString(), "${root}/restored", List.of()));
         assertThat(describe(dir.resolve("restored"))).isEqualTo(describe(dir));
     }
 

@@ -14,6 +14,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,7 @@ class ReleasedBackupsTest {
         }
         assertThat(verify(backup.resolve(release.equals("d9bb2f7") ? "backup.tar.gz" : "backup.tar.zst")))
                 .containsEntry("backup.files", "3");
-        new Bench(dir).perform(new Work.Restore(backup + "/backup.tar.zst", "${root}"));
+        new Bench(dir).perform(new Work.Restore(backup + "/backup.tar.zst", "${root}", List.of()));
         assertThat(Shell.run(dir, "cd data; cat link nnn* 'back\\slash'; stat -c %a M\303\274ller.txt; readlink slash"))
                 .isEqualTo("hello\nlong\nb\n640\nempty/\n");
     }
@@ -55,8 +56,8 @@ class ReleasedBackupsTest {
     void aGarbledBackupIsNeitherVerifiedNorRestored() {
         assertThatThrownBy(() -> verify(FIXTURES.resolve("d9bb2f7-garbled.tar.gz")))
                 .hasMessageContaining("an older agent garbled");
-        assertThatThrownBy(
-                        () -> new Bench(dir).perform(new Work.Restore(FIXTURES + "/d9bb2f7-garbled.tar.gz", "${root}")))
+        assertThatThrownBy(() -> new Bench(dir)
+                        .perform(new Work.Restore(FIXTURES + "/d9bb2f7-garbled.tar.gz", "${root}", List.of())))
                 .hasMessageContaining("an older agent garbled");
         assertThat(dir).isEmptyDirectory();
     }

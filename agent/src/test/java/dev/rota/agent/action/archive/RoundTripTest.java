@@ -64,7 +64,7 @@ class RoundTripTest {
         String archive = dir + (seed % 2 == 0 ? "/b.tar.gz" : "/b.tar.zst");
 
         bench.perform(new Work.Archive(List.of("${root}/files"), archive));
-        bench.perform(new Work.Restore(archive, "${root}/restored"));
+        bench.perform(new Work.Restore(archive, "${root}/restored", List.of()));
         bench.perform(new Work.Copy("${root}/files", "${root}/copied"));
         try (InputStream file = Files.newInputStream(Path.of(archive));
                 InputStream plain = seed % 2 == 0 ? new GZIPInputStream(file) : new ZstdInputStreamNoFinalizer(file)) {
@@ -101,7 +101,7 @@ class RoundTripTest {
                 () -> Instant.ofEpochSecond(seconds.addAndGet(5)),
                 sample -> sample.ifPresent(s -> last.put(s.activity(), s)));
         ActionTask task = new ActionTask(bench.context, dir, bench.deadline(), text -> {}, progress);
-        Work.Restore restore = new Work.Restore(dir + "/b.tar.zst", dir + "/restored");
+        Work.Restore restore = new Work.Restore(dir + "/b.tar.zst", dir + "/restored", List.of());
 
         var unused = new ArchiveAction().perform(new Work.Archive(List.of(dir + "/files"), restore.from()), task);
         unused = new RestoreAction().perform(restore, task);

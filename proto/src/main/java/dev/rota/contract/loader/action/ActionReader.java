@@ -65,8 +65,11 @@ final class ActionReader {
                 yield new Work.Archive(paths(node), path(node, "to"));
             }
             case "restore" -> {
-                node.map().allowOnly("from", "to");
-                yield new Work.Restore(path(node, "from"), path(node, "to"));
+                node.map().allowOnly("from", "to", "against");
+                yield new Work.Restore(
+                        path(node, "from"),
+                        path(node, "to"),
+                        node.map().get("against").map(templates::paths).orElse(List.of()));
             }
             case "remove" -> {
                 node.map().allowOnly("paths", "keep");
