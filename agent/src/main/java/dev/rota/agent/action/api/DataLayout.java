@@ -1,5 +1,6 @@
 package dev.rota.agent.action.api;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -95,6 +96,11 @@ public record DataLayout(Path data) {
     /** The root of all backups, with one directory per hop. */
     public Path backups() {
         return data.resolve("backups");
+    }
+
+    /** Whether the operator has chosen the directory of the backups. {@link #backups} is then a link to it. */
+    public boolean backupsArePlaced() {
+        return Files.isSymbolicLink(backups());
     }
 
     /** The directory for the copies of backups: restic's cache, the latest list, and what is being copied or fetched. */
