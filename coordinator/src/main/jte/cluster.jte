@@ -6,6 +6,7 @@
 @import dev.rota.coordinator.web.view.Links
 @import dev.rota.coordinator.web.view.NodeHealth
 @import dev.rota.coordinator.web.view.Slice
+@import dev.rota.option.PlanOption
 @import dev.rota.wire.operator.v1.Cluster
 @import dev.rota.wire.operator.v1.ClusterReleases
 @import dev.rota.wire.operator.v1.Node
@@ -46,13 +47,7 @@
         <form method="post" action="${path}/fetch" data-command="rota upgrade ${cluster.getName()}">
           <input type="hidden" name="csrf" value="${frame.csrf()}">
           <div class="fields">
-            <label>Release
-              <select id="fetched" name="to" data-option required>
-                @for(var version : Lists.reverse(unfetched))
-                  <option>${version}</option>
-                @endfor
-              </select>
-            </label>
+            @template.part.option(option = PlanOption.TO, label = "Release", offered = Lists.reverse(unfetched), required = true, id = "fetched")
           </div>
           <code class="command">rota upgrade ${cluster.getName()} --to VERSION</code>
           <p class="buttons"><button id="fetch" class="primary" disabled="${!frame.mayOperate()}">Fetch and plan</button>
@@ -73,38 +68,20 @@
       <form method="post" action="${path}/plan" data-command="rota plan ${cluster.getName()}">
         <input type="hidden" name="csrf" value="${frame.csrf()}">
         <div class="fields">
-          <label>Release
-            <select name="to" data-option required>
-              <option value="">Choose</option>
-              @for(var version : Lists.reverse(releases))
-                <option>${version}</option>
-              @endfor
-            </select>
-          </label>
-          <label>Mode
-            <select name="mode" data-option><option value="">From the evidence</option><option>soft</option><option>full-stop</option></select>
-          </label>
-          <label>On failure
-            <select name="on-failure" data-option><option value="">Default</option><option>hold</option><option>rollback-node</option><option>rollback-all</option></select>
-          </label>
-          <label>Window
-            <select name="in-window" data-option>
-              <option value="">Default</option>
-              @for(var window : windows)
-                <option>${window.getName()}</option>
-              @endfor
-            </select>
-          </label>
+          @template.part.option(option = PlanOption.TO, label = "Release", hint = "Choose", offered = Lists.reverse(releases), required = true)
+          @template.part.option(option = PlanOption.MODE, label = "Mode", hint = "From the evidence")
+          @template.part.option(option = PlanOption.ON_FAILURE, label = "On failure")
+          @template.part.option(option = PlanOption.IN_WINDOW, label = "Window", hint = "Default", offered = Lists.transform(windows, Window::getName))
         </div>
         <details>
           <summary>More options</summary>
           <div class="fields">
-            <label>Canaries <input name="canary" type="number" min="1" max="50" placeholder="Default" data-option></label>
-            <label>Nodes at a time <input name="max-unavailable" type="number" min="1" max="1000" placeholder="Default" data-option></label>
-            <label>Healthy for <input name="stable" placeholder="Default, or such as 30s" data-option></label>
-            <label>Reason to try a rolled-back release <input name="again" maxlength="500" data-option></label>
-            <label class="check"><input name="pause-after" type="checkbox" value="canary" data-option> Pause after the canaries</label>
-            <label class="check"><input name="allow-downgrade" type="checkbox" data-option> Allow a downgrade</label>
+            @template.part.option(option = PlanOption.CANARY, label = "Canaries", maxCount = 50)
+            @template.part.option(option = PlanOption.MAX_UNAVAILABLE, label = "Nodes at a time", maxCount = 1000)
+            @template.part.option(option = PlanOption.STABLE, label = "Healthy for", hint = "Default, or such as 30s")
+            @template.part.option(option = PlanOption.AGAIN, label = "Reason to try a rolled-back release", maxLength = 500)
+            @template.part.option(option = PlanOption.PAUSE_AFTER, label = "Pause after the canaries")
+            @template.part.option(option = PlanOption.ALLOW_DOWNGRADE, label = "Allow a downgrade")
           </div>
         </details>
         <code class="command">rota plan ${cluster.getName()} --to VERSION</code>
@@ -129,15 +106,8 @@
       <h2>Reload modules without a restart</h2>
       <input type="hidden" name="csrf" value="${frame.csrf()}">
       <div class="fields">
-        <label>Modules, separated by commas <input name="modules" placeholder="All that have changed" data-option></label>
-        <label>New files
-          <select name="from" data-option>
-            <option value="">Those on the nodes</option>
-            @for(var version : Lists.reverse(releases))
-              <option>${version}</option>
-            @endfor
-          </select>
-        </label>
+        @template.part.option(option = PlanOption.MODULES, label = "Modules, separated by commas", hint = "All that have changed")
+        @template.part.option(option = PlanOption.FROM, label = "New files", hint = "Those on the nodes", offered = Lists.reverse(releases))
       </div>
       <code class="command">rota reload ${cluster.getName()}</code>
       <p class="buttons"><button id="plan-reload" disabled="${!frame.mayOperate()}">Plan a reload</button></p>

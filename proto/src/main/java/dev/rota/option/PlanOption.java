@@ -268,6 +268,11 @@ public enum PlanOption {
         return type.syntax();
     }
 
+    /** The only values that it takes; empty if there is no such list. */
+    public List<String> choices() {
+        return type.choices();
+    }
+
     OptionType type() {
         return type;
     }
