@@ -248,9 +248,14 @@ public final class CoordinatorMembers implements Leadership {
                 .orElse(0);
     }
 
-    /** Whether the level of each connected coordinator is known. */
-    boolean allConnectedHaveReported() {
-        return connected().allMatch(name -> supportedLevel(name).isPresent());
+    /** The refusal that names a connected coordinator whose level is not known. */
+    Optional<Refusal> silentMember() {
+        String sentence = "the journal cannot be upgraded until coordinator %s reports its version; check its log and"
+                + " its address in 'rota coordinators list', or stop it if the others are a majority";
+        return connected()
+                .filter(name -> supportedLevel(name).isEmpty())
+                .findFirst()
+                .map(name -> new Refusal(Refusal.Kind.REFUSED, RefusalCode.FEATURE_LEVEL, sentence.formatted(name)));
     }
 
     /** The {@link #incompatibility} of a connected coordinator. */

@@ -361,17 +361,16 @@ public final class Proposer {
     private <T> void start(Futures.Refusable<T> body, CompletableFuture<T> reply) {
         attempt(body, reply);
         if (!reply.isDone()) {
-            ScheduledFuture<?> timer = loop.schedule(
-                    () -> refuse(
-                            reply,
-                            JournalException.unknownOutcome(
-                                    "no commit within " + COMMIT_TIMEOUT.toSeconds()
-                                            + " s; the change may still be committed",
-                                    null)),
-                    COMMIT_TIMEOUT.toMillis(),
-                    TimeUnit.MILLISECONDS);
+            ScheduledFuture<?> timer =
+                    loop.schedule(() -> timeOut(reply), COMMIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             var unused = reply.whenComplete((result, failure) -> timer.cancel(false));
         }
+    }
+
+    private void timeOut(CompletableFuture<?> reply) {
+        String sentence = "no commit within " + COMMIT_TIMEOUT.toSeconds() + " s; the change may still be committed";
+        Runnable unknownOutcome = () -> refuse(reply, JournalException.unknownOutcome(sentence, null));
+        replica.delay().ifPresentOrElse(reply::completeExceptionally, unknownOutcome);
     }
 
     private <T> void attempt(Futures.Refusable<T> body, CompletableFuture<T> reply) {

@@ -49,6 +49,7 @@ public final class Replica implements Journal.Listener {
     private final CompletableFuture<Void> writable = new CompletableFuture<>();
 
     private volatile Optional<Refusal> obstacle = Optional.empty();
+    private volatile Optional<Refusal> silentMember = Optional.empty();
     private volatile JournalState committed = JournalState.empty();
     private volatile long leadsTerm;
     private volatile Measurements measurements = Measurements.NONE;
@@ -149,6 +150,11 @@ public final class Replica implements Journal.Listener {
         return writable.isDone() ? Optional.empty() : obstacle;
     }
 
+    /** Why this leader's journal is not {@link #writable} yet, if it waits for a coordinator's answer. */
+    Optional<Refusal> delay() {
+        return leader() && !writable.isDone() ? silentMember : Optional.empty();
+    }
+
     /**
      * Raises the feature level to what every coordinator supports. An older journal first gets the level of the previous release, for which
      * only the connected coordinators count. Nothing is decided until that append has ended.
@@ -158,8 +164,9 @@ public final class Replica implements Journal.Listener {
             return;
         }
         obstacle = members.incompatibleMember();
+        silentMember = members.silentMember();
         boolean newInstallation = state().equals(CoordinatorState.empty());
-        boolean compatible = obstacle.isEmpty() && (newInstallation || members.allConnectedHaveReported());
+        boolean compatible = obstacle.isEmpty() && (newInstallation || silentMember.isEmpty());
         int level = Math.max(members.commonLevel(), compatible ? FeatureLevel.PREVIOUS : 0);
         if (level >= FeatureLevel.PREVIOUS && level > featureLevel() && mayAppend()) {
             CompletableFuture<?> appended = journal.append(JournalState.activation(level))
