@@ -3,6 +3,7 @@ package dev.rota.coordinator.codec;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.wire.journal.v1.OutcomeRecord;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,32 @@ public final class RecordedHistory {
             }
         }
         return records;
+    }
+
+    /** A whole journal in an older format. Up to {@link FeatureLevel#INITIAL}, its records are the entries themselves. */
+    public static List<byte[]> atLevel(int level, List<? extends Entry> entries) {
+        if (level <= FeatureLevel.INITIAL) {
+            return entries.stream()
+                    .map(entry -> EntryCodec.record(entry).toBuilder()
+                            .setFormat(level)
+                            .build()
+                            .toByteArray())
+                    .toList();
+        }
+        List<byte[]> records = new ArrayList<>();
+        for (byte[] newest : of(entries)) {
+            long head = SnapshotCodec.parse(replay(records).snapshot()).getHead();
+            records.add(parse(newest).toBuilder()
+                    .setFormat(level)
+                    .setBase(head)
+                    .build()
+                    .toByteArray());
+        }
+        return records;
+    }
+
+    public static OutcomeRecord parse(byte[] record) {
+        return JournalState.parse(record);
     }
 
     /** The record of an entry that follows these. */

@@ -21,9 +21,11 @@ final class LogEntry {
 
     /** The log of a first term in which these entries were decided. */
     static List<LogEntry> history(List<Entry> entries) {
-        return Stream.concat(
-                        Stream.of(epoch(1)),
-                        RecordedHistory.of(entries).stream().map(r -> new LogEntry(1, r)))
+        return firstTerm(RecordedHistory.of(entries));
+    }
+
+    static List<LogEntry> firstTerm(List<byte[]> records) {
+        return Stream.concat(Stream.of(epoch(1)), records.stream().map(r -> new LogEntry(1, r)))
                 .toList();
     }
 

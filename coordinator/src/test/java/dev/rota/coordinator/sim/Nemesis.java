@@ -1,6 +1,8 @@
 package dev.rota.coordinator.sim;
 
+import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.codec.JournalState;
+import dev.rota.coordinator.codec.RecordedHistory;
 import dev.rota.coordinator.codec.domain.StepCodec;
 import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.ledger.Entry;
@@ -9,6 +11,7 @@ import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.wire.agent.v1.RunStep;
+import dev.rota.wire.journal.v1.OutcomeRecord;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,9 +29,11 @@ final class Nemesis {
 
     /** Appends, and does to the leader what was decided for this transition. */
     long append(Host host, byte[] bytes) throws JournalException {
-        Fault fault = host.member().leads && !host.frozen()
-                ? JournalState.cause(bytes).map(this::atAnswer).orElse(Fault.NONE)
-                : Fault.NONE;
+        OutcomeRecord record = RecordedHistory.parse(bytes);
+        if (record.getFormat() < FeatureLevel.PREVIOUS) {
+            throw new Breach("no old format is written", host.name() + " appends format " + record.getFormat());
+        }
+        Fault fault = host.member().leads && !host.frozen() ? atAppend(record, bytes) : Fault.NONE;
         if (fault != Fault.NONE) {
             site.trace(() -> host.name() + " " + fault);
         }
@@ -78,6 +83,13 @@ final class Nemesis {
         }
     }
 
+    /** A run raises the feature level only once or twice, so those appends meet faults far more often. */
+    private Fault atAppend(OutcomeRecord record, byte[] bytes) {
+        return record.getActivation()
+                ? anyAtAnswer(50)
+                : JournalState.cause(bytes).map(this::atAnswer).orElse(Fault.NONE);
+    }
+
     private Fault atAnswer(Entry entry) {
         if (entry instanceof Entry.RolloutChanged c && c.event() instanceof Event.StepReported e) {
             Fault fault = site.chaos().of(e.key());
@@ -85,7 +97,11 @@ final class Nemesis {
                 return fault;
             }
         }
-        return site.chaos().spend(1) ? AT_ANSWER.get(schedule.random(AT_ANSWER.size())) : Fault.NONE;
+        return anyAtAnswer(1);
+    }
+
+    private Fault anyAtAnswer(int percent) {
+        return site.chaos().spend(percent) ? AT_ANSWER.get(schedule.random(AT_ANSWER.size())) : Fault.NONE;
     }
 
     /** The leader is about to give an order. */
