@@ -49,7 +49,7 @@ class ReleasedServerIT {
             rota upgrade wiki --to 2.0.0 --stable 0s --yes
             """;
     private static final String SCRIPTS = """
-            rota windows add sunday --start 2099-01-11T02:00 --duration 4h --zone UTC
+            rota windows add sunday --start $(date -u -d '7 days' +%F)T02:00 --duration 4h --zone UTC
             cat > /srv/sunday.yaml <<'END'
             name: sunday
             in-window: sunday
@@ -58,7 +58,7 @@ class ReleasedServerIT {
               - restart: {cluster: wiki, mode: full-stop, stable: 0s}
             END
             rota run /srv/sunday.yaml
-            rota windows add weekly --start 2099-01-12T02:00 --duration 4h --zone UTC
+            rota windows add weekly --start $(date -u -d '8 days' +%F)T02:00 --duration 4h --zone UTC
             echo '{name: weekly, in-window: weekly, repeat: true, steps: [{announce: The week begins}]}' > /srv/weekly.yaml
             rota run /srv/weekly.yaml
             """;

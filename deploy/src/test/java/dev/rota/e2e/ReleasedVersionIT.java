@@ -108,11 +108,9 @@ class ReleasedVersionIT {
             restartAgent(rota, "n2");
             assertSameRollout(rota.rollout(), held);
             stage.product().heal();
-            if (rota.rota("why", "shop").output().contains("adopt-recipe")) {
-                rota.rota("rollouts", "adopt-recipe", "shop", "--reason", "Rota was upgraded")
-                        .orThrow("adopt-recipe");
-            }
-            rota.rota("rollouts", "retry", "shop").orThrow("retry");
+            assertThat(rota.rota("why", "shop").output()).contains("adopt-recipe");
+            rota.rota("rollouts", "adopt-recipe", "shop", "--reason", "Rota was upgraded")
+                    .orThrow("adopt-recipe");
             rota.rota("rollouts", "watch", "shop").orThrow("watch");
             assertThat(stage.product().verify("1.1")).isEmpty();
         }
