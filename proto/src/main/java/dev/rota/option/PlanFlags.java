@@ -12,6 +12,9 @@ import picocli.CommandLine.Spec;
 
 /** A picocli mixin with the options of an operation. */
 public final class PlanFlags {
+    private static final String DEFAULTS_NOTE = "%nOptions that you omit take the cluster's defaults from the"
+            + " coordinator's configuration, if it has any, and otherwise the defaults below.%n";
+
     private final PlanKind kind;
     private final Map<PlanOption, OptionSpec> flags = new EnumMap<>(PlanOption.class);
 
@@ -28,6 +31,9 @@ public final class PlanFlags {
     @Spec
     void addTo(CommandSpec mixin) {
         flags.values().forEach(mixin::addOption);
+        if (flags.keySet().stream().anyMatch(option -> option.isInheritedBy(kind))) {
+            mixin.usageMessage().optionListHeading(DEFAULTS_NOTE);
+        }
     }
 
     /**

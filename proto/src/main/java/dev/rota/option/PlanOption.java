@@ -117,12 +117,11 @@ public enum PlanOption {
             bound("max_unavailable"),
             inTurns().inherited().byDefault("1"),
             "Maximum nodes out of service at once: a count, or a percentage of the cluster (rounded down, at least"
-                    + " 1). Above 1, nodes of one zone take their turns in parallel (default: the cluster's, or 1)."),
+                    + " 1). Above 1, nodes of one zone take their turns in parallel. Default: 1."),
     MIN_SERVING(
             bound("min_serving"),
             inTurns().inherited().byDefault("1"),
-            "Minimum nodes in service at all times: a count, or a percentage, rounded up (default: the cluster's,"
-                    + " or 1)."),
+            "Minimum nodes in service at all times: a count, or a percentage, rounded up. Default: 1."),
     CANARY(
             countOrNames("canary_count", "canaries", 50),
             inRoutineTurns().and(RELOAD).inherited(),

@@ -296,13 +296,12 @@ public final class Rota {
 
     /** Arguments and a command's own options come before the options that all commands share. */
     private static void layOutHelp(CommandLine commandLine) {
-        commandLine
-                .getCommandSpec()
-                .usageMessage()
-                .sortOptions(false)
+        UsageMessageSpec usage = commandLine.getCommandSpec().usageMessage();
+        usage.sortOptions(false)
                 .abbreviateSynopsis(true)
                 .parameterListHeading("%nArguments:%n")
-                .optionListHeading("%nOptions:%n")
+                // A mixin may have set a note on its options.
+                .optionListHeading(usage.optionListHeading() + "%nOptions:%n")
                 .commandListHeading("%nCommands:%n")
                 .footerHeading("%nExamples:%n")
                 .synopsisHeading(commandLine.getParent() == null ? "Usage: " : "%nUsage: ")

@@ -36,8 +36,7 @@ import picocli.CommandLine.Parameters;
         },
         description = "Plan how a cluster reaches a version, without changing any node. The output is a summary;"
                 + " --explain shows all rules, batches, digests, rollback details and time-outs. 'rota apply'"
-                + " runs exactly this plan, and refuses it if its inputs have changed. Options that you omit take the"
-                + " cluster's defaults from the coordinator's configuration, if it has any.",
+                + " runs exactly this plan, and refuses it if its inputs have changed.",
         footer = {
             "  rota plan chat --to 24.02",
             "  rota plan chat --to 24.02 --stable 2m --max-unavailable 2 --min-serving 3",
