@@ -27,6 +27,8 @@
 # deploy/bench.sh backup [--size MB] [--scale N] [--files N] [DIRECTORY]
 #   a verified backup and a restore, compared with tar, zstd and SHA-256, with peak memory: 600 MB in 600 files, then 10 times as much, which
 #   needs 20 GB of disk; --scale 1 omits that
+# deploy/bench.sh reuse [--size MB] [--files N] [DIRECTORY]
+#   a first backup, and three later ones after 1 % has changed, compared with tar, zstd and SHA-256: 10,000 MB in 100,000 files; needs 21 GB of disk
 # deploy/bench.sh outage [--size MB] [DIRECTORY]
 #   the outage that a client sees while a Compose service is upgraded, with 50 MB of files and with 5,000; needs root and 15 GB of disk
 # deploy/bench.sh copy [--size MB] [DIRECTORY]
@@ -55,7 +57,7 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
-  targets | idle | backup | outage | copy | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
+  targets | idle | backup | reuse | outage | copy | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
     which=$1
     shift
     ;;
@@ -67,6 +69,7 @@ need_jdk
 [ "$which" != targets ] || exec "$repo/deploy/lib/bench-targets.sh" "$@"
 [ "$which" != idle ] || exec "$repo/deploy/lib/bench-idle.sh" "$@"
 [ "$which" != backup ] || exec "$repo/deploy/lib/bench-backup.sh" "$@"
+[ "$which" != reuse ] || exec "$repo/deploy/lib/bench-reuse.sh" "$@"
 [ "$which" != outage ] || exec "$repo/deploy/lib/bench-outage.sh" "$@"
 [ "$which" != copy ] || exec "$repo/deploy/lib/bench-copy.sh" "$@"
 directory=${1:-$repo/deploy/target/bench}

@@ -97,6 +97,7 @@ class ArchitectureTest {
                     "..agent.action..",
                     "..agent.job..",
                     "..agent.copy..",
+                    "..agent.store..",
                     "..agent.config..",
                     "..agent.app..")))
             .should()
@@ -116,6 +117,8 @@ class ArchitectureTest {
             .definedBy("..agent.job..")
             .layer("action")
             .definedBy("..agent.action..")
+            .layer("store")
+            .definedBy("..agent.store..")
             .layer("exec")
             .definedBy("..agent.exec..")
             .layer("file")
@@ -133,7 +136,9 @@ class ArchitectureTest {
             .whereLayer("action")
             .mayOnlyBeAccessedByLayers("app", "link", "job")
             .whereLayer("exec")
-            .mayOnlyBeAccessedByLayers("app", "config", "job", "action")
+            .mayOnlyBeAccessedByLayers("app", "config", "job", "action", "store")
+            .whereLayer("store")
+            .mayOnlyBeAccessedByLayers("job", "action")
             .whereLayer("step")
             .mayOnlyBeAccessedByLayers("link", "job", "action");
 

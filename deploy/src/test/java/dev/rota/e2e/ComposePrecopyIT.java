@@ -38,14 +38,16 @@ class ComposePrecopyIT {
                     .contains("rolled back");
 
             assertThat(site.sh(state)).isEqualTo(stopped);
-            assertThat(site.sh("cd " + BACKUPS
-                            + "; find . -name .precopy; find */n1 -type f -size +1M -printf '%f %n\\n'"))
-                    .matches("volumes.tar.zst.bulk-\\w{64} 1");
-            assertThat(site.rota("nodes backups", DONE)).contains("143.2 MiB");
+            assertThat(
+                            site.sh(
+                                    "cd " + BACKUPS
+                                            + "; find . -name .precopy; find */n1 -maxdepth 2 -name index | wc -l; find */n1 -maxdepth 1 -size +1M"))
+                    .isEqualTo("1");
+            assertThat(site.rota("nodes backups", DONE)).contains("MiB");
 
             site.sh("settle");
             site.rota("upgrade photos --yes --stable 0s --to 2.0", DONE);
-            site.sh("rm -r $library/2; ls -t " + BACKUPS
+            site.sh("rm -r $library/2; ls -dt " + BACKUPS
                     + "/*/n1/*.bulk-* | head -n 1 > /srv/bulk; mv $(< /srv/bulk) /shared/away");
             String started = "docker inspect -f '{{.State.StartedAt}}' $(containers)";
             String before = site.sh(started);

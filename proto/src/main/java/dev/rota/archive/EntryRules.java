@@ -43,7 +43,8 @@ public final class EntryRules {
         return new EntryRules(sink, true);
     }
 
-    void accept(ArchiveEntry entry, InputStream content) throws IOException {
+    /** Passes an entry on if it is allowed after those before it. */
+    public void accept(ArchiveEntry entry, InputStream content) throws IOException {
         empty = false;
         if (backup) {
             refuseGarbled(entry);
@@ -92,12 +93,23 @@ public final class EntryRules {
                 normal.add(part);
             }
             if (part.length() > MAX_NAME_BYTES || normal.length() > MAX_PATH_BYTES) {
-                throw new BadArchiveException(
-                        "the name of entry %.200s... is too long: at most %s bytes, or %s with its directories"
-                                .formatted(name, MAX_NAME_BYTES, MAX_PATH_BYTES));
+                throw tooLong(name);
             }
         }
         return new RawPath(normal.toString());
+    }
+
+    /** Fails if an entry could not be unpacked below a top-level directory of any name. */
+    public static void requireLength(RawPath name) throws BadArchiveException {
+        if (name.bytes().length() > MAX_PATH_BYTES - MAX_NAME_BYTES) {
+            throw tooLong(name);
+        }
+    }
+
+    private static BadArchiveException tooLong(RawPath name) {
+        return new BadArchiveException(
+                "the name of entry %.200s... is too long: at most %s bytes, or %s with its directories"
+                        .formatted(name, MAX_NAME_BYTES, MAX_PATH_BYTES));
     }
 
     private void addParents(RawPath name) throws IOException {

@@ -2,9 +2,12 @@ package dev.rota.archive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.luben.zstd.RecyclingBufferPool;
+import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import com.github.luben.zstd.util.Native;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +15,23 @@ import java.util.List;
 
 /** Loads zstd's native library, which must first be copied from its jar to a file system that is not mounted noexec. */
 public final class ZstdLibrary {
+    private static final int LEVEL = 3;
+
+    /** More would outrun the one thread that reads and hashes. */
+    private static final int MAX_THREADS = 4;
+
+    private static final int JOB_BYTES = 2 << 20;
+
     private ZstdLibrary() {}
+
+    /** Compresses into a stream. The library must be loaded. */
+    public static OutputStream compress(OutputStream out, boolean parallel) throws IOException {
+        return new ZstdOutputStreamNoFinalizer(out, RecyclingBufferPool.INSTANCE, LEVEL)
+                .setChecksum(true)
+                .setWorkers(
+                        parallel ? Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()) : 0)
+                .setJobSize(JOB_BYTES);
+    }
 
     /**
      * Tries the temporary directory, the given ones, the home directory and that of the jar. Does nothing once loaded.

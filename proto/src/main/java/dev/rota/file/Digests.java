@@ -17,10 +17,10 @@ public final class Digests {
 
     private Digests() {}
 
-    /** Feeds the start of a buffer in slices: the JVM switches to the processor's SHA instructions by the number of calls. */
-    public static void update(MessageDigest digest, byte[] buffer, int length) {
+    /** Feeds a part of a buffer in slices: the JVM switches to the processor's SHA instructions by the number of calls. */
+    public static void update(MessageDigest digest, byte[] buffer, int offset, int length) {
         for (int at = 0; at < length; at += SLICE) {
-            digest.update(buffer, at, Math.min(SLICE, length - at));
+            digest.update(buffer, offset + at, Math.min(SLICE, length - at));
         }
     }
 
@@ -35,7 +35,7 @@ public final class Digests {
         long total = 0;
         byte[] buffer = new byte[BUFFER];
         for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-            update(digest, buffer, n);
+            update(digest, buffer, 0, n);
             progress.accept(n);
             total += n;
         }

@@ -103,7 +103,7 @@ rollback:
     estimate: 5s
     do:
       - remove: {paths: ["${backup.dir}/restored"]}
-      - restore: {from: "${backup.dir}/volumes.tar.zst", to: "${backup.dir}/restored"}
+      - restore: {from: "${backup.dir}/volumes.tar.zst", to: "${backup.dir}/restored", against: ["${state.dir}/compose/volumes/*"]}
       # This is `compose: {do: restore}`. Naming replaced.dir says that the mounts are all the data, so no second backup is needed.
       - run: [sh, "${script.rota-compose}", restore, "${backup.dir}/restored"]
         env: {ROTA_REPLACED_DIR: "${replaced.dir}"}

@@ -2,8 +2,9 @@ package dev.rota.agent.file;
 
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.OutputStream;
 import java.nio.file.Path;
+import org.apache.commons.io.output.ProxyOutputStream;
 
 /** Enforces a minimum of free space on a file system. */
 public final class DiskSpace {
@@ -22,14 +23,7 @@ public final class DiskSpace {
 
     /** The usable bytes on the file system of the path, or of its nearest existing ancestor. */
     public static long free(Path path) throws IOException {
-        Path at = path.toAbsolutePath();
-        while (!Files.exists(at)) {
-            Path parent = at.getParent();
-            if (parent == null) {
-                break;
-            }
-            at = parent;
-        }
+        Path at = FileTrees.nearestExisting(path);
         // Avoids FileStore, which searches the mount table: the root of a chroot need not be a mount point.
         File file = at.toFile();
         if (file.getTotalSpace() == 0) {
@@ -61,6 +55,16 @@ public final class DiskSpace {
         if (free - bytes < floorBytes) {
             throw new DiskFullException(path, bytes, free, floorBytes);
         }
+    }
+
+    /** A stream that accounts for its bytes with {@link #use}. */
+    public OutputStream guard(OutputStream out) {
+        return new ProxyOutputStream(out) {
+            @Override
+            protected void beforeWrite(int bytes) throws IOException {
+                use(bytes);
+            }
+        };
     }
 
     /** Whether an error of the operating system means that the disk is full. */

@@ -43,8 +43,20 @@ public record ExtendedAttributes(Map<String, String> values) {
 
     /** Reads all that the agent may see. A file system that has none is no error. */
     public static ExtendedAttributes of(Path file) throws IOException {
+        return read(file, false);
+    }
+
+    public static ExtendedAttributes of(PinnedFile file) throws IOException {
+        return read(file.path(), true);
+    }
+
+    private static ExtendedAttributes read(Path file, boolean follow) throws IOException {
         byte[] path = terminated(file);
-        String names = query(file, (into, size) -> XattrCalls.llistxattr(path, into, size))
+        String names = query(
+                        file,
+                        (into, size) -> follow
+                                ? XattrCalls.listxattr(path, into, size)
+                                : XattrCalls.llistxattr(path, into, size))
                 .orElse("");
         if (names.isEmpty()) {
             return NONE;
@@ -52,7 +64,12 @@ public record ExtendedAttributes(Map<String, String> values) {
         Map<String, String> values = new TreeMap<>();
         for (String name : names.split("\0", -1)) {
             if (!name.isEmpty() && !DERIVED.contains(name)) {
-                query(file, (into, size) -> XattrCalls.lgetxattr(path, terminated(name), into, size))
+                byte[] key = terminated(name);
+                query(
+                                file,
+                                (into, size) -> follow
+                                        ? XattrCalls.getxattr(path, key, into, size)
+                                        : XattrCalls.lgetxattr(path, key, into, size))
                         .ifPresent(value -> values.put(name, value));
             }
         }

@@ -45,6 +45,33 @@ public final class FileTrees {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     }
 
+    /** Whether an error means that the path, or a directory above it, was deleted or replaced by a file. */
+    public static boolean isGone(Path path, FileSystemException error) {
+        Path nearest = nearestExisting(path);
+        boolean isBelowAFile = !nearest.equals(path.toAbsolutePath()) && !Files.isDirectory(nearest);
+        return error instanceof NoSuchFileException || isBelowAFile;
+    }
+
+    /** The path, or else the nearest one above it that exists. */
+    public static Path nearestExisting(Path path) {
+        Path parent = path.toAbsolutePath().getParent();
+        return parent == null || Files.exists(path) ? path.toAbsolutePath() : nearestExisting(parent);
+    }
+
+    /** Renames a file or directory, also a read-only one. The target must not exist. */
+    public static void move(Path from, Path to) throws IOException {
+        // Moving a directory to another parent needs write permission on it.
+        boolean readOnly = Files.isDirectory(from, LinkOption.NOFOLLOW_LINKS) && !Files.isWritable(from);
+        int mode = FileModes.of(from);
+        if (readOnly) {
+            FileModes.set(from, mode | 0200);
+        }
+        Files.move(from, to);
+        if (readOnly) {
+            FileModes.set(to, mode);
+        }
+    }
+
     /** The sorted entries of a directory. */
     public static List<Path> entries(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {

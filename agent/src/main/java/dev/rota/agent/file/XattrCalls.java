@@ -17,6 +17,10 @@ final class XattrCalls {
 
     static native NativeLong lgetxattr(byte[] path, byte[] name, byte[] value, NativeLong size);
 
+    static native NativeLong listxattr(byte[] path, byte[] list, NativeLong size);
+
+    static native NativeLong getxattr(byte[] path, byte[] name, byte[] value, NativeLong size);
+
     static native int lsetxattr(byte[] path, byte[] name, byte[] value, NativeLong size, int flags);
 
     static native int lremovexattr(byte[] path, byte[] name);

@@ -8,6 +8,7 @@
 #   replace_exposed   directories that a product or a web server sees
 #   replace_private   one directory that no web server publishes. Stores are then made in it or in the restored directory, and never
 #                     beside that, where a web server that runs during the restore might publish them
+# A partial directory of an unpacked backup has only what differs from its target, and a list of the names to set aside there.
 # The agent locks the stores when the step has ended.
 
 newline='
@@ -15,6 +16,7 @@ newline='
 
 present() { [ -e "$1" ] || [ -L "$1" ]; }
 real_directory() { [ -d "$1" ] && [ ! -L "$1" ]; }
+is_partial() { [ -f "$1/.rota-replaced-list" ]; }
 
 # has_path LIST PATH, has_path_below LIST PATH
 has_path() { case $newline$1$newline in *"$newline$2$newline"*) ;; *) return 1 ;; esac }
@@ -176,6 +178,52 @@ overwrite_file() (
   if [ -w "$2" ] && may_change "$2"; then copy_attributes "$1" "$2" && sync "$2"; fi
 )
 
+# restore_in_place NEW PATH: for a path that cannot be renamed.
+restore_in_place() {
+  if real_directory "$2" && ! has_path "$mounted" "$2"; then
+    swap_content "$1" "$2"
+  elif real_directory "$2" && real_directory "$1"; then
+    replace_path "$1" "$2"
+  elif [ -f "$2" ] && [ -f "$1" ] && [ ! -L "$2" ] && [ ! -L "$1" ]; then
+    overwrite_file "$1" "$2"
+  else
+    restore_note "$2 stays as it is, because it is mounted and not in the backup"
+  fi
+}
+
+# merge_content NEW DIRECTORY: uses up NEW, which is partial. The agent's program renames what it can, and prints the other paths.
+merge_content() (
+  left=$(printf '%s\0' "$1" "$2" "$kept" "$skipped" "$pinned" | {
+    IFS=$newline && set -f
+    # shellcheck disable=SC2086 # split at line ends
+    exec ${ROTA_MERGE_PROGRAM:?is not set}
+  }) || exit 1
+  while IFS= read -r path <&3; do
+    new=$1${path#"$2"}
+    if [ -z "$path" ]; then
+      continue
+    elif real_directory "$new" && is_partial "$new"; then
+      replace_path "$new" "$path"
+    elif stays_in_place "$path"; then
+      restore_in_place "$new" "$path"
+    else
+      { ! present "$path" || move_aside "$path"; } && { ! present "$new" || move_in "${path%/*}" "$new"; }
+    fi || exit 1
+  done 3<<END
+$left
+END
+)
+
+# snapshot_directories DIRECTORY: those of Snapper, NetApp and ZFS, which backups leave out. The product's own may have such a name too.
+snapshot_directories() (
+  for path in "$1/.snapshots" "$1/.snapshot" "$1/.zfs"; do
+    real_directory "$path" || continue
+    if [ "$(stat -c %d "$path")" != "$(stat -c %d "$1/")" ] || { [ "$(stat -c %u "$path")" = 0 ] && [ "$(stat -c %u "$1/")" != 0 ]; }; then
+      printf '%s\n' "$path"
+    fi
+  done
+)
+
 # swap_content NEW DIRECTORY: uses up NEW, which need not exist.
 swap_content() (
   attributes=''
@@ -188,16 +236,7 @@ swap_content() (
   { [ -w "$2" ] || chmod u+w "$2"; } && with_movable "$2" "$2" move_aside && with_movable "$1" "$2" move_in "$2" || exit 1
   for path in "$2"/* "$2"/.[!.]* "$2"/..?*; do
     if is_skipped "$path" || ! stays_in_place "$path"; then continue; fi
-    new=$1/${path##*/}
-    if real_directory "$path" && ! has_path "$mounted" "$path"; then
-      swap_content "$new" "$path"
-    elif real_directory "$path" && real_directory "$new"; then
-      replace_path "$new" "$path"
-    elif [ -f "$path" ] && [ -f "$new" ] && [ ! -L "$path" ] && [ ! -L "$new" ]; then
-      overwrite_file "$new" "$path"
-    else
-      restore_note "$path stays as it is, because it is mounted and not in the backup"
-    fi || exit 1
+    restore_in_place "$1/${path##*/}" "$path" || exit 1
   done
   [ -n "$attributes" ] && may_change "$2" || exit 0
   emptied=$1
@@ -215,7 +254,7 @@ find_unskipped() (
   tree=$1
   shift
   while IFS= read -r path; do
-    case $path in "$tree"/*) set -- -path "$(printf %s "$path" | sed 's/[][*?\\]/\\&/g')" -prune -o "$@" ;; esac
+    case $path in "${tree%/}"/*) set -- -path "$(printf %s "$path" | sed 's/[][*?\\]/\\&/g')" -prune -o "$@" ;; esac
   done <<END
 $skipped
 END
@@ -263,8 +302,10 @@ replace_path() (
 
   mounted=$(mount_points r | existing_within "$target")
   pinned=$mounted$newline$(printf '%s\n' "${replace_pinned:-}" | existing_within "$target")
-  skipped=$({ mount_points ro && printf '%s\n' "${replace_skipped:-}"; } | existing_within "$target")
-  if [ "$home" = "$target" ]; then
+  skipped=$({ mount_points ro && printf '%s\n' "${replace_skipped:-}" && snapshot_directories "$target"; } | existing_within "$target")
+  if is_partial "$saved"; then
+    merge_content "$new" "$target"
+  elif [ "$home" = "$target" ]; then
     skipped=$skipped$newline$(find_unskipped "$target" -name '.rota-replaced-*' -prune -print)
     keep_hard_links "$new" "$target"
     swap_content "$new" "$target"

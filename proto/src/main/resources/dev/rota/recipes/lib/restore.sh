@@ -15,15 +15,17 @@ keep_secret() {
   fi
 }
 
-# Whether all in a directory can be copied and moved; lost+found is the file system's, and a server that runs deletes files meanwhile.
+# Whether all in a directory can be copied and moved; lost+found and snapshots are the file system's, and a server deletes files meanwhile.
 require_access() {
   # The exit status of the search is useless while files come and go.
   find / -prune -readable >/dev/null || { echo "error: cannot check access to $1: install GNU findutils"; exit 1; }
-  other=$(find "$1/" -name '.rota-replaced-*' -prune -o -name lost+found ! -readable -prune -o \( -type d ! \( -readable -writable -executable \) -o -type f ! -readable \) \
-    -exec test -e {} \; -print -quit 2>/dev/null)
+  other=$(skipped=$(snapshot_directories "${1%/}")$newline${replace_skipped:-} && find_unskipped "${1%/}/" -name '.rota-replaced-*' -prune -o -name lost+found ! -readable -prune -o \( -type d ! \( -readable -writable -executable \) -o -type f ! -readable \) \
+    -exec test -e {} \; -print -quit)
+  [ ! -d "$1" ] || { [ -r "$1" ] && [ -w "$1" ] && [ -x "$1" ]; } || other=$1/
   [ -z "$other" ] || { echo "error: $(id -un), who restores backups, cannot replace $other: give it to that user (chown, chmod), or move it away"; exit 1; }
 }
 
+# require_replaceable DIRECTORY [SAVED]: a partial restore does not search the whole directory, because that would prolong the outage.
 require_replaceable() {
   # An empty parameter would be the root directory.
   case $1 in
@@ -34,7 +36,7 @@ require_replaceable() {
     "$(readlink -m "$1")"/*) echo "error: $restored, where a backup is unpacked, is inside $1 and would be replaced with it: choose another location"; exit 1 ;;
   esac
   [ ! -e "$1" ] || ! has_acl "$1/" || require_setfacl "$1" || exit 1
-  require_access "$1"
+  is_partial "${2:-/nowhere}" || require_access "$1"
 }
 
 # An SQLite file in $directory that has another application's tables takes the place of the saved one. database_restore then restores the rest.
@@ -42,9 +44,12 @@ keep_other_tables() (
   [ "${type:-}" = sqlite ] || exit 0
   file=$(readlink -m "${database:-/}") inside=$(readlink -m "$directory")/
   case $file in "$inside"*) file=$saved/${file#"$inside"} ;; *) exit 0 ;; esac
-  [ -f "$file" ] && sqlite_is_shared || exit 0
+  # A partial backup lacks the file if only its log has changed.
+  model=$file
+  [ -f "$file" ] || ! is_partial "${file%/*}" || model=$database
+  [ -f "$model" ] && sqlite_is_shared || exit 0
   rm -f "$file-wal" "$file-shm" "$file-journal" && sqlite_export >"$file.rota-current" &&
-    cp --attributes-only --preserve=all "$file" "$file.rota-current" && mv "$file.rota-current" "$file"
+    cp --attributes-only --preserve=all "$model" "$file.rota-current" && mv "$file.rota-current" "$file"
 )
 
 # restore_directory DIRECTORY SAVED: replaces only the content, as the directory may be a link or a mount. A marker tells other nodes.
@@ -53,7 +58,7 @@ restore_directory() {
   if [ ! -d "$restored" ] || [ ! -x "$restored" ]; then echo "error: $(id -un) cannot read the unpacked backup $restored"; exit 1; fi
   # Not every backup has every directory.
   if [ ! -d "$saved" ] || [ "$(cat "$directory/.rota-restore" 2>/dev/null)" = "$hop" ]; then return; fi
-  require_replaceable "$directory"
+  require_replaceable "$directory" "$saved"
   # A directory that is restored read-only could not be replaced by the next attempt.
   find "$saved/" -type d -readable ! -writable -exec chmod u+w {} + 2>/dev/null
   require_access "$saved"

@@ -4,6 +4,7 @@ import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.WorkerProcess;
 import dev.rota.agent.file.DiskSpace;
+import dev.rota.agent.store.TreeMerge;
 import dev.rota.contract.action.Work;
 import dev.rota.contract.recipe.Compose;
 import dev.rota.contract.recipe.ComposeProducts;
@@ -17,6 +18,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The recipe, values and resources shared by all actions and queries of one step or observation.
@@ -37,6 +39,9 @@ public record StepContext(
         long keepBytes,
         long diskFloorBytes,
         Clock clock) {
+    /** The variable with the command line that {@code lib/replace.sh} runs for a partial restore, one word on each line. */
+    public static final String MERGE_PROGRAM = "ROTA_MERGE_PROGRAM";
+
     /** The variable with the command line of the agent's program that the Compose script calls, one word on each line. */
     public static final String COMPOSE_PROGRAM = "ROTA_COMPOSE_PROGRAM";
 
@@ -69,8 +74,12 @@ public record StepContext(
         if (values.asMap().containsKey(CONFIGURATION_KEPT)) {
             environment.put("ROTA_CONFIGURATION_KEPT", "yes");
         }
+        if (restoresPartly()) {
+            environment.put(MERGE_PROGRAM, mergeProgram());
+        }
         if (isComposeService()) {
-            environment.put(COMPOSE_PROGRAM, composeProgram());
+            // The class is named as text, because it depends on this package.
+            environment.put(COMPOSE_PROGRAM, program("dev.rota.agent.action.compose.ComposeProgram"));
             environment.put("ROTA_SPARED_MOUNTS", values.asMap().getOrDefault(SPARED_MOUNTS, ""));
             environment.put("ROTA_IMAGE_NAMED", values.asMap().getOrDefault(ImageNames.NAMED, ""));
             environment.put("ROTA_IMAGE_NAMING", ComposeProducts.isApplication(recipe.name()) ? "yes" : "");
@@ -79,10 +88,21 @@ public record StepContext(
         return environment;
     }
 
-    /** The class is named here as text, because it depends on this package. */
-    private static String composeProgram() {
+    private boolean restoresPartly() {
+        return Stream.concat(recipe.phases().values().stream(), recipe.rollback().values().stream())
+                .flatMap(phase -> phase.actions().stream())
+                .anyMatch(action -> action.work() instanceof Work.Restore restore
+                        && !restore.against().isEmpty());
+    }
+
+    /** The value of {@link #MERGE_PROGRAM}. */
+    public static String mergeProgram() {
+        return program(TreeMerge.class.getName());
+    }
+
+    private static String program(String main) {
         try {
-            return String.join("\n", WorkerProcess.command("dev.rota.agent.action.compose.ComposeProgram"));
+            return String.join("\n", WorkerProcess.command(main));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,6 +5,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.action.Work;
 import dev.rota.contract.protocol.StepCode;
@@ -22,8 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Backs up paths into a tar.zst or tar.gz, each under its file name, with a manifest inside and {@code <file>.sha256} beside it.
- * Succeeds only after reading the archive again and comparing it with the source data. To {@code ${backup.precopy}}, it makes a
- * {@link Precopy}.
+ * Succeeds only after reading the archive again and comparing it with the source data. To {@code ${backup.precopy}}, it stores the large
+ * paths ahead of the backup.
  */
 public final class ArchiveAction implements Action<Work.Archive> {
     static final String ZSTD = ".tar.zst";
@@ -34,7 +35,7 @@ public final class ArchiveAction implements Action<Work.Archive> {
             throws ActionFailure, IOException, InterruptedException {
         Path to = Path.of(work.to()).toAbsolutePath();
         if (to.equals(task.context().places().precopy().toAbsolutePath())) {
-            if (new RestoreLayout(task.context()).precedesStoppedBackup()) {
+            if (new RestoreLayout(task.context()).precedesBackup()) {
                 task.output().accept(precopy(work, to, task) + "\n");
             }
             return ActionResult.at(task.context().clock().instant());
@@ -49,12 +50,30 @@ public final class ArchiveAction implements Action<Work.Archive> {
         List<Path> paths = distinct(named).stream().map(Path::of).toList();
         try {
             ArchiveJob.Result made = ArchiveRunner.run(
-                    ArchiveJob.of(ArchiveJob.Operation.CREATE, to, paths, "", task.context()), task.progress());
+                    ArchiveJob.of(ArchiveJob.Operation.CREATE, to, paths, "", task.context())
+                            .with(storedPaths(paths, to, task.context())),
+                    task.progress());
+            for (Bulk bulk : Bulk.of(to)) {
+                Path part = bulk.beside(to);
+                if (Files.isSymbolicLink(part)) {
+                    task.output()
+                            .accept("files are cloned to " + Files.readSymbolicLink(part)
+                                    + ", which does not protect them from the loss of their disk\n");
+                }
+            }
             return ActionResult.at(
                     task.context().clock().instant(), BackupVerifier.facts(to, made.sha256(), made.files()));
         } finally {
             FileTrees.sweep(to); // A killed worker leaves its partial archive behind.
         }
+    }
+
+    /** Stored trees are found again, and their clones kept, only directly in a backup's directory. */
+    private static List<Path> storedPaths(List<Path> paths, Path archive, StepContext context) throws IOException {
+        Path backups = context.places().backups().toAbsolutePath();
+        boolean isInABackup = archive.normalize().startsWith(backups)
+                && archive.normalize().getNameCount() == backups.getNameCount() + 3;
+        return isInABackup ? StoredPaths.among(paths, paths, context) : List.of();
     }
 
     /** Returns what happened. A failure only makes the outage longer, and the backup reports it if it lasts. */
@@ -63,26 +82,21 @@ public final class ArchiveAction implements Action<Work.Archive> {
         List<String> named = entries(work.paths());
         checkPaths(named, directory);
         List<Path> paths = distinct(named).stream().map(Path::of).toList();
-        FileTrees.delete(directory);
+        List<Path> stored = StoredPaths.among(paths, paths, task.context());
+        if (stored.isEmpty()) {
+            return "too little of the data can be archived before the stop";
+        }
         DurableFiles.directories(task.context().places().backups(), DataLayout.BACKUPS_OF_A_HOP);
-        DurableFiles.directories(directory);
-        ArchiveJob job =
-                ArchiveJob.of(ArchiveJob.Operation.PRECOPY, directory.resolve(Precopy.BULK), paths, "", task.context());
-        String outcome;
+        ArchiveJob job = ArchiveJob.of(ArchiveJob.Operation.PRECOPY, directory, paths, "", task.context());
         try {
-            long files = ArchiveRunner.run(job, task.progress()).files();
-            if (files > 0) {
-                return files + " files are archived before the stop";
-            }
-            outcome = "too little of the data can be archived before the stop";
+            return ArchiveRunner.run(job.with(stored), task.progress()).files() + " files are archived before the stop";
         } catch (ActionFailure | IOException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw new InterruptedException(e.toString());
             }
-            outcome = "warning: all files will be archived after the stop: " + e.getMessage();
+            FileTrees.delete(directory);
+            return "warning: the files will be archived after the stop: " + e.getMessage();
         }
-        FileTrees.delete(directory);
-        return outcome;
     }
 
     @Override

@@ -1,7 +1,8 @@
 package dev.rota.agent.action.archive;
 
-import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.store.ClonePlaces;
+import dev.rota.agent.store.TreeSize;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,9 +16,23 @@ import java.util.stream.Stream;
  * @param paths what to archive, or the directory to extract into and then the paths in it to omit
  * @param sha256 the digest that an existing backup must have
  * @param data the agent's data directory
+ * @param trees the paths that become stored trees, or those with which the stored trees of a backup are compared
  */
-record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sha256, Path data, long diskFloorBytes) {
+record ArchiveJob(
+        Operation operation,
+        Path archive,
+        List<Path> paths,
+        String sha256,
+        Path data,
+        long diskFloorBytes,
+        List<Path> trees,
+        ClonePlaces.Reach reach) {
+    /** The arguments before the paths. */
+    private static final int WORDS = 5;
+
     enum Operation {
+        /** Measures the first path. */
+        SURVEY,
         PRECOPY,
         CREATE,
         /** Creates an archive from the files of one that had recorded no attributes. */
@@ -30,13 +45,19 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
     }
 
     /** The digest and file count of a created or verified backup, or the room that each top-level entry of a measured one needs. */
-    record Result(String sha256, long files, Map<Path, Long> sizes, Attributes attributes) {
+    record Result(String sha256, long files, Map<Path, Long> sizes, Attributes attributes, TreeSize tree) {
+        static final TreeSize NO_TREE = new TreeSize(0, 0, 0, false);
+
+        Result(TreeSize tree) {
+            this("", 0, Map.of(), new Attributes(false, List.of()), tree);
+        }
+
         Result(String sha256, long files) {
             this(sha256, files, Map.of());
         }
 
         Result(String sha256, long files, Map<Path, Long> sizes) {
-            this(sha256, files, sizes, new Attributes(false, List.of()));
+            this(sha256, files, sizes, new Attributes(false, List.of()), NO_TREE);
         }
     }
 
@@ -50,19 +71,35 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
         void add(long bytes);
     }
 
+    ArchiveJob(Operation operation, Path archive, List<Path> paths, String sha256, Path data, long diskFloorBytes) {
+        this(operation, archive, paths, sha256, data, diskFloorBytes, List.of(), ClonePlaces.Reach.NOWHERE_ELSE);
+    }
+
     static ArchiveJob of(Operation operation, Path archive, List<Path> paths, String sha256, StepContext context) {
         return new ArchiveJob(
-                operation, archive, paths, sha256, context.places().data(), context.diskFloorBytes());
+                operation,
+                archive,
+                paths,
+                sha256,
+                context.places().data(),
+                context.diskFloorBytes(),
+                List.of(),
+                StoredPaths.reach(context));
+    }
+
+    ArchiveJob with(List<Path> others) {
+        return new ArchiveJob(operation, archive, paths, sha256, data, diskFloorBytes, others, reach);
+    }
+
+    /** The paths that go into the archive itself. */
+    List<Path> archived() {
+        return paths.stream().filter(path -> !trees.contains(path)).toList();
     }
 
     /** The paths of a job that extracts all but some entries. */
     static List<Path> into(Path directory, List<Path> omitted) {
         return Stream.concat(Stream.of(directory), omitted.stream().map(directory::resolve))
                 .toList();
-    }
-
-    Path precopy() {
-        return new DataLayout(data).precopy();
     }
 
     List<Path> omitted() {
@@ -72,23 +109,32 @@ record ArchiveJob(Operation operation, Path archive, List<Path> paths, String sh
     /** Encodes paths as URIs, which preserve their bytes in any locale. */
     List<String> arguments() {
         return Stream.concat(
-                        Stream.of(operation.name(), sha256, Long.toString(diskFloorBytes)),
-                        Stream.concat(Stream.of(archive, data), paths.stream())
+                        Stream.of(
+                                operation.name(),
+                                sha256,
+                                Long.toString(diskFloorBytes),
+                                reach.name(),
+                                Integer.toString(trees.size())),
+                        Stream.of(List.of(archive, data), trees, paths)
+                                .flatMap(List::stream)
                                 .map(path -> path.toUri().toString()))
                 .toList();
     }
 
     static ArchiveJob parse(String[] arguments) {
         List<Path> all = new ArrayList<>();
-        for (int i = 3; i < arguments.length; i++) {
+        for (int i = WORDS; i < arguments.length; i++) {
             all.add(Path.of(URI.create(arguments[i])));
         }
+        int firstPath = 2 + Integer.parseInt(arguments[4]);
         return new ArchiveJob(
                 Operation.valueOf(arguments[0]),
                 all.get(0),
-                all.subList(2, all.size()),
+                all.subList(firstPath, all.size()),
                 arguments[1],
                 all.get(1),
-                Long.parseLong(arguments[2]));
+                Long.parseLong(arguments[2]),
+                all.subList(2, firstPath),
+                ClonePlaces.Reach.valueOf(arguments[3]));
     }
 }

@@ -3,8 +3,11 @@ package dev.rota.agent.action.archive;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.archive.ArchiveJob.Result;
 import dev.rota.agent.file.DiskSpace;
+import dev.rota.agent.file.FileShrunkException;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.file.Holes;
 import dev.rota.agent.file.JnaLibrary;
+import dev.rota.agent.store.StoredTree;
 import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.ArchiveFormat;
 import dev.rota.archive.ArchiveReader;
@@ -17,8 +20,6 @@ import dev.rota.contract.protocol.StepCode;
 import dev.rota.file.Digests;
 import dev.rota.file.DurableFiles;
 import dev.rota.internal.DaemonThreads;
-import java.io.BufferedOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -27,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,19 +46,19 @@ final class ArchiveOperations {
     /** The entry of a Compose backup that lists its mounts. */
     static final String MOUNT_LIST = "mounts.txt";
 
-    /** Less is archived without a worker, and the backup stays one file. */
-    private static final long MIN_PRECOPY_BYTES = 2 << 20;
-
-    /** Far more than the resolution of file times and the duration of a write. It also leaves out files that are in constant use. */
-    private static final Duration SETTLING = Duration.ofSeconds(30);
-
     private final ArchiveJob job;
     private final Path archive;
     private final ArchiveJob.Listener listener;
     private final boolean parallel;
+    private final TreeOperations trees;
     private boolean attributesRecorded;
 
     ArchiveOperations(ArchiveJob job, ArchiveJob.Listener listener, boolean parallel) {
+        this(job, listener, parallel, TreeOperations.SETTLING);
+    }
+
+    ArchiveOperations(ArchiveJob job, ArchiveJob.Listener listener, boolean parallel, Duration settling) {
+        this.trees = new TreeOperations(job, listener, settling);
         this.job = job;
         this.archive = job.archive();
         this.listener = listener;
@@ -69,7 +69,8 @@ final class ArchiveOperations {
         JnaLibrary.locate(job.data());
         try {
             return switch (job.operation()) {
-                case PRECOPY -> precopy(Instant.now().minus(SETTLING), MIN_PRECOPY_BYTES);
+                case SURVEY -> new Result(trees.survey());
+                case PRECOPY -> new Result("", trees.precopy());
                 case CREATE, CREATE_UNRECORDED -> create();
                 case VERIFY -> verify();
                 case COMPARE_DIGEST -> compareDigest();
@@ -82,10 +83,10 @@ final class ArchiveOperations {
                 case UNPACK ->
                     new ActionFailure(StepCode.BAD_ARCHIVE, name() + " cannot be unpacked: " + e.getMessage());
                 case RESTORE -> unrestorable(StepCode.BAD_ARCHIVE, e);
-                case PRECOPY, CREATE, CREATE_UNRECORDED, VERIFY, COMPARE_DIGEST, MEASURE ->
+                case SURVEY, PRECOPY, CREATE, CREATE_UNRECORDED, VERIFY, COMPARE_DIGEST, MEASURE ->
                     unrestorable(StepCode.BACKUP_UNREADABLE, e);
             };
-        } catch (ArchiveWriter.ShrunkException e) {
+        } catch (FileShrunkException e) {
             throw new ActionFailure(StepCode.CHANGED, String.valueOf(e.getMessage()));
         } catch (IOException e) {
             if (DiskSpace.isFull(e)) {
@@ -99,115 +100,57 @@ final class ArchiveOperations {
         return new ActionFailure(code, "backup " + archive + " cannot be restored: " + cause.getMessage());
     }
 
-    /** Whether all paths are in the agent's data directory, where only the recipe's earlier actions have written. */
-    private boolean onlyOwnFiles() throws IOException {
-        for (Path path : job.paths()) {
-            if (!path.toRealPath().startsWith(job.data().toRealPath())) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** Makes a {@link Precopy} in its empty directory. The result has no files if there are too few bytes to copy. */
-    Result precopy(Instant settled, long minBytes) throws IOException, InterruptedException, ActionFailure {
-        boolean own = onlyOwnFiles();
-        PrecopyWriter files = new PrecopyWriter(job.paths(), own ? Instant.now() : settled, own);
-        if (files.bytes() < minBytes) {
-            return new Result("", 0);
-        }
-        Sizes sizes = sizes(new BackupSource(job.paths()));
-        if (!fits(sizes.total() + sizes.restoredHere())) {
-            throw new ActionFailure(StepCode.DISK_FULL, "the disk of " + job.data() + " has too little room");
-        }
-        Path indexFile = job.precopy().resolve(Precopy.INDEX);
-        try (DataOutputStream index =
-                new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(indexFile)))) {
-            // One thread leaves the other processors to the product.
-            write(archive, files.bytes(), false, writer -> files.write(writer, index));
-        }
-        Result made = readBack(archive);
-        Precopy.seal(job.precopy(), made.sha256());
-        return made;
-    }
-
     private Result create() throws IOException, InterruptedException {
+        Map<Path, StoredTree> stored = trees.complete(parallel);
         BackupSource source = new BackupSource(job.paths());
-        Sizes sizes = sizes(source);
-        Optional<Precopy> precopy = usablePrecopy(source, sizes);
+        long bytes = 0;
+        for (Path path : job.archived()) {
+            bytes += source.size(path);
+        }
         Path fresh = FileTrees.beside(archive);
         try {
-            write(fresh, sizes.total() - precopy.map(Precopy::unchangedBytes).orElse(0L), parallel, writer -> {
-                source.visitEntries(job.paths(), (file, name, found) -> {
-                    if (precopy.isEmpty() || !precopy.get().use(file, name, found)) {
-                        writer.addFound(file, name, found);
-                    }
-                });
-                if (precopy.isPresent()) {
-                    precopy.get().addList(writer);
+            write(fresh, bytes, writer -> {
+                source.visitEntries(job.archived(), writer::addFound);
+                for (Map.Entry<Path, StoredTree> tree : stored.entrySet()) {
+                    writer.addReference(
+                            new Bulk(tree.getValue().sha256()),
+                            RawPath.of(tree.getKey().getFileName()));
                 }
             });
             Result made = readBack(fresh);
             List<Bulk> earlier = new ArrayList<>(Bulk.of(archive));
-            if (precopy.isPresent()) {
-                earlier.remove(precopy.get().placeBeside(archive));
+            for (StoredTree tree : stored.values()) {
+                Bulk bulk = new Bulk(tree.sha256());
+                FileTrees.replace(tree.directory(), bulk.beside(archive));
+                earlier.remove(bulk);
             }
             DurableFiles.write(ArchiveAction.sidecar(archive), made.sha256() + "  " + name() + "\n");
             FileTrees.replace(fresh, archive);
             for (Bulk bulk : earlier) {
-                Files.delete(bulk.beside(archive));
+                FileTrees.delete(bulk.beside(archive));
             }
-            return made;
+            return new Result(
+                    made.sha256(),
+                    made.files()
+                            + stored.values().stream()
+                                    .mapToLong(StoredTree::files)
+                                    .sum());
         } finally {
             FileTrees.delete(fresh);
         }
     }
 
-    /** The room check has counted each file once, so outdated copies must not take the room of the backup or its restore. */
-    private Optional<Precopy> usablePrecopy(BackupSource source, Sizes sizes) throws IOException {
-        Optional<Precopy> precopy = Precopy.open(job.precopy(), source, job.paths());
-        if (precopy.isEmpty()
-                || (precopy.get().hasOutdatedCopies()
-                        && !fits(sizes.total() - precopy.get().unchangedBytes() + sizes.restoredHere()))) {
-            FileTrees.delete(job.precopy());
-            return Optional.empty();
-        }
-        return precopy.filter(copies -> copies.unchangedBytes() > 0);
-    }
-
-    /** The bytes of the paths, and of those on the archive's file system. */
-    private record Sizes(long total, long restoredHere) {}
-
-    private Sizes sizes(BackupSource source) throws IOException, InterruptedException {
-        long total = 0;
-        long here = 0;
-        for (Path path : job.paths()) {
-            long bytes = source.size(path);
-            total += bytes;
-            here += RoomEstimate.fileSystem(path).equals(RoomEstimate.fileSystem(archive)) ? bytes : 0;
-        }
-        return new Sizes(total, here);
-    }
-
-    private boolean fits(long bytes) throws IOException {
-        return DiskSpace.free(archive) - job.diskFloorBytes() >= bytes;
-    }
-
-    private void write(Path to, long bytes, boolean threads, IOConsumer<ArchiveWriter> entries) throws IOException {
+    private void write(Path to, long bytes, IOConsumer<ArchiveWriter> entries) throws IOException {
         boolean zstd = name().endsWith(ArchiveAction.ZSTD);
         if (zstd) {
             ZstdLibrary.load(job.data());
         }
         listener.start("archiving " + name(), bytes);
         DiskSpace space = new DiskSpace(archive, job.diskFloorBytes());
-        FileTrees.Progress progress = written -> {
-            space.use(written);
-            listener.add(written);
-        };
-        try (OutputStream file = Files.newOutputStream(to, StandardOpenOption.CREATE_NEW);
+        try (OutputStream file = space.guard(Files.newOutputStream(to, StandardOpenOption.CREATE_NEW));
                 OutputStream compressed =
-                        zstd ? ArchiveWriter.zstd(file, threads) : new GZIPOutputStream(file, Digests.BUFFER);
-                ArchiveWriter writer = new ArchiveWriter(compressed, FileTrees.beside(archive), progress)) {
+                        zstd ? ZstdLibrary.compress(file, parallel) : new GZIPOutputStream(file, Digests.BUFFER);
+                ArchiveWriter writer = new ArchiveWriter(compressed, FileTrees.beside(archive), listener::add)) {
             entries.accept(writer);
             writer.addManifest(job.operation() != ArchiveJob.Operation.CREATE_UNRECORDED);
         }
@@ -223,14 +166,16 @@ final class ArchiveOperations {
         return new Result(await(synced), files);
     }
 
-    /** The bulk was read back when it was made, so its digest proves it. */
+    /** A bulk that is a file was read back when it was made, so its digest proves it. */
     private Result verify() throws IOException, ActionFailure, InterruptedException {
         ManifestCheck check = new ManifestCheck();
-        Result verified = withDigestCheck(() -> verify(archive, check), StepCode.BACKUP_CHANGED);
-        if (check.bulk().isPresent()) {
-            compareDigest(check.bulk().get());
+        long files = withDigestCheck(() -> verify(archive, check), StepCode.BACKUP_CHANGED)
+                .files();
+        for (Bulk bulk : check.bulks()) {
+            Optional<StoredTree> tree = compareDigest(bulk);
+            files += tree.isPresent() ? trees.verify(tree.get()) : 0;
         }
-        return verified;
+        return new Result(job.sha256(), files);
     }
 
     private long verify(Path file, ManifestCheck check) throws IOException {
@@ -250,7 +195,8 @@ final class ArchiveOperations {
                 restored.sha256(),
                 restored.files(),
                 Map.of(),
-                new ArchiveJob.Attributes(attributesRecorded, extractor.notes()));
+                new ArchiveJob.Attributes(attributesRecorded, extractor.notes()),
+                Result.NO_TREE);
     }
 
     private Result unpack() throws IOException {
@@ -271,6 +217,7 @@ final class ArchiveOperations {
                     : OutputStream.nullOutputStream()) {
                 bytes = entry.kind() == ArchiveEntry.Kind.DIRECTORY ? 1 : content.transferTo(copy);
             }
+            bytes = Holes.dataBytes(entry.attributes()).orElse(bytes);
             sizes.merge(entry.name().toPath().getName(0), BackupSource.blocks(bytes), Long::sum);
         });
         return new Result("", 0, sizes);
@@ -290,7 +237,12 @@ final class ArchiveOperations {
                     attributesRecorded = Manifest.tellsOfAttributes(entry.attributes());
                 }
                 Optional<Bulk> bulk = Bulk.listedBy(entry.name());
-                if (bulk.isPresent()) {
+                if (bulk.isPresent() && Files.isDirectory(bulk.get().beside(archive))) {
+                    RawPath name = RawPath.of(content.readAllBytes());
+                    StoredTree tree = StoredTree.open(
+                            bulk.get().beside(archive), bulk.get().sha256());
+                    trees.read(verb + name, tree, name, sink, selection::isWanted);
+                } else if (bulk.isPresent()) {
                     readBulk(verb, bulk.get(), new Bulk.Selection(content, selection));
                 } else {
                     selection.accept(entry, content);
@@ -333,13 +285,17 @@ final class ArchiveOperations {
         listener.start("verifying " + name(), Files.size(archive));
         requireDigest(Digests.of(archive, listener::add), StepCode.BACKUP_CHANGED);
         for (Bulk bulk : Bulk.of(archive)) {
-            compareDigest(bulk);
+            var unused = compareDigest(bulk);
         }
         return new Result(job.sha256(), 0);
     }
 
-    private void compareDigest(Bulk bulk) throws IOException, ActionFailure {
+    /** Returns the stored tree, if the bulk is one. Its digest is that of its index. */
+    private Optional<StoredTree> compareDigest(Bulk bulk) throws IOException, ActionFailure {
         Path file = bulk.beside(archive);
+        if (Files.isDirectory(file)) {
+            return Optional.of(StoredTree.open(file, bulk.sha256()));
+        }
         if (!Files.isRegularFile(file)) {
             throw new ActionFailure(
                     StepCode.BACKUP_MISSING, "backup " + archive + " needs " + file + ", which has most of its files");
@@ -350,6 +306,7 @@ final class ArchiveOperations {
             throw new ActionFailure(
                     StepCode.BACKUP_CHANGED, "backup " + file + ": expected the SHA-256 in its name, found " + found);
         }
+        return Optional.empty();
     }
 
     /** Hashes the archive during a pass that counts its files. A wrong digest explains any damage that the pass finds. */

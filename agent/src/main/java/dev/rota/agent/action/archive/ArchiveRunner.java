@@ -1,5 +1,6 @@
 package dev.rota.agent.action.archive;
 
+import static dev.rota.agent.action.archive.BackupSource.SMALL_BYTES;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rota.agent.action.api.ActionFailure;
@@ -7,6 +8,8 @@ import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.ProgressMeter;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.exec.WorkerProcess;
+import dev.rota.agent.file.JnaLibrary;
+import dev.rota.agent.store.TreeSize;
 import dev.rota.archive.ArchiveFormat;
 import dev.rota.archive.RawPath;
 import dev.rota.contract.protocol.StepCode;
@@ -17,9 +20,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,21 +29,14 @@ import org.jspecify.annotations.Nullable;
  * slowly without the optimizing compiler, and would keep the memory afterwards.
  */
 public final class ArchiveRunner implements ArchiveJob.Listener {
-    /** Below this, starting a JVM takes longer than the job. */
-    private static final long SMALL_BYTES = 2 << 20;
-
-    private static final long BYTES_PER_ENTRY = 1024;
-    private static final long SMALL_ENTRIES = SMALL_BYTES / BYTES_PER_ENTRY;
-    private static final long SMALL_INDEX_BYTES = 256 << 10;
     private static final int MAX_OUTPUT = 4000;
-    private static final Set<ArchiveJob.Operation> WRITING =
-            Set.of(ArchiveJob.Operation.PRECOPY, ArchiveJob.Operation.CREATE, ArchiveJob.Operation.CREATE_UNRECORDED);
 
     private final Progress progress;
     private final StringBuilder output = new StringBuilder();
     private final Map<Path, Long> sizes = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
     private boolean attributesRecorded;
+    private TreeSize tree = ArchiveJob.Result.NO_TREE;
     private volatile ProgressMeter meter;
     private ArchiveJob.@Nullable Result result;
     private @Nullable ActionFailure failure;
@@ -61,38 +56,29 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
             throws ActionFailure, IOException, InterruptedException {
         ArchiveRunner runner = new ArchiveRunner(progress);
         try {
-            return isSmall(job) ? new ArchiveOperations(job, runner, false).run() : runner.runInWorker(job);
+            JnaLibrary.locate(job.data());
+            return runner.isSmall(job) ? new ArchiveOperations(job, runner, false).run() : runner.runInWorker(job);
         } finally {
             runner.meter.close();
         }
     }
 
-    private static boolean isSmall(ArchiveJob job) throws IOException {
-        if (!WRITING.contains(job.operation())) {
-            // Even a tiny xz file may ask for a dictionary that exceeds the agent's heap.
-            return Bulk.sizeWith(job.archive()) < SMALL_BYTES
-                    && ArchiveFormat.of(job.archive()) != ArchiveFormat.TAR_XZ;
-        }
+    private boolean isSmall(ArchiveJob job) throws IOException {
         BackupSource source = new BackupSource(job.paths());
-        AtomicLong entries = new AtomicLong();
-        AtomicLong bytes = new AtomicLong();
-        for (Path path : job.paths()) {
-            source.visit(path.toRealPath(), (file, found) -> {
-                bytes.addAndGet(found.size() + BYTES_PER_ENTRY);
-                return entries.incrementAndGet() < SMALL_ENTRIES;
-            });
-        }
-        Path index = job.precopy().resolve(Precopy.INDEX);
-        boolean hasLargeIndex = Files.exists(index) && Files.size(index) >= SMALL_INDEX_BYTES;
-        if (entries.get() >= SMALL_ENTRIES || hasLargeIndex) {
-            return false;
-        }
-        // A backup that lacks room gives up a precopy with outdated files.
-        long copied = Precopy.open(job.precopy(), source, job.paths())
-                .filter(precopy -> !precopy.hasOutdatedCopies())
-                .map(Precopy::unchangedBytes)
-                .orElse(0L);
-        return bytes.get() - copied < SMALL_BYTES;
+        return switch (job.operation()) {
+            case SURVEY -> source.weight(job.paths(), false) < SMALL_BYTES;
+            case PRECOPY -> false;
+            case CREATE, CREATE_UNRECORDED -> {
+                long weight = source.weight(job.archived(), true) + source.weight(job.trees(), false);
+                yield weight < SMALL_BYTES
+                        && weight + new TreeOperations(job, this, TreeOperations.SETTLING).unreadBytes() < SMALL_BYTES;
+            }
+            // Even a tiny xz file may ask for a dictionary that exceeds the agent's heap.
+            case VERIFY, COMPARE_DIGEST, MEASURE, RESTORE, UNPACK ->
+                Files.size(job.archive()) < SMALL_BYTES
+                        && Bulk.of(job.archive()).isEmpty()
+                        && ArchiveFormat.of(job.archive()) != ArchiveFormat.TAR_XZ;
+        };
     }
 
     private ArchiveJob.Result runInWorker(ArchiveJob job) throws ActionFailure, IOException, InterruptedException {
@@ -118,13 +104,20 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
             case ArchiveWorker.MEASURED ->
                 sizes.put(new RawPath(URLDecoder.decode(words[2], UTF_8)).toPath(), Long.parseLong(words[1]));
             case ArchiveWorker.RECORDED -> attributesRecorded = Boolean.parseBoolean(words[1]);
+            case ArchiveWorker.SURVEYED -> {
+                long[] numbers = Stream.of(URLDecoder.decode(words[2], UTF_8).split(" ", -1))
+                        .mapToLong(Long::parseLong)
+                        .toArray();
+                tree = new TreeSize(numbers[0], numbers[1], numbers[2], Boolean.parseBoolean(words[1]));
+            }
             case ArchiveWorker.NOTED -> notes.add(URLDecoder.decode(words[2], UTF_8));
             case ArchiveWorker.DONE ->
                 result = new ArchiveJob.Result(
                         words[2],
                         Long.parseLong(words[1]),
                         sizes,
-                        new ArchiveJob.Attributes(attributesRecorded, notes));
+                        new ArchiveJob.Attributes(attributesRecorded, notes),
+                        tree);
             case ArchiveWorker.FAILED ->
                 failure = new ActionFailure(StepCode.valueOf(words[1]), URLDecoder.decode(words[2], UTF_8));
             default -> {

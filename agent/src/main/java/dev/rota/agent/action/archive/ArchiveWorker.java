@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.exec.WorkerProcess;
+import dev.rota.agent.store.TreeSize;
 import dev.rota.archive.RawPath;
 import dev.rota.contract.protocol.StepCode;
 import java.io.IOException;
@@ -15,6 +16,7 @@ public final class ArchiveWorker implements ArchiveJob.Listener {
     static final String ADVANCED = "advanced";
     static final String MEASURED = "measured";
     static final String RECORDED = "recorded";
+    static final String SURVEYED = "surveyed";
     static final String NOTED = "noted";
     static final String DONE = "done";
     static final String FAILED = "failed";
@@ -37,6 +39,8 @@ public final class ArchiveWorker implements ArchiveJob.Listener {
                             send(MEASURED, bytes, RawPath.of(name).bytes()));
             send(RECORDED, result.attributes().recorded(), "");
             result.attributes().notes().forEach(note -> send(NOTED, 0, note));
+            TreeSize tree = result.tree();
+            send(SURVEYED, tree.cloned(), tree.files() + " " + tree.bytes() + " " + tree.unsavedBytes());
             send(DONE, result.files(), result.sha256());
         } catch (ActionFailure e) {
             send(FAILED, e.code().name(), e.message());

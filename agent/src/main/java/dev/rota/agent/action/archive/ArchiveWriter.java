@@ -1,14 +1,17 @@
 package dev.rota.agent.action.archive;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
-import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import dev.rota.agent.file.ExtendedAttributes;
+import dev.rota.agent.file.FileShrunkException;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.file.Holes;
 import dev.rota.archive.RawPath;
 import dev.rota.contract.text.Digest;
 import dev.rota.file.Digests;
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +23,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -29,12 +31,6 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /** Writes a tar with its manifest as the last entry. Files that a running server deletes meanwhile are left out. */
 final class ArchiveWriter implements Closeable {
-    private static final int ZSTD_LEVEL = 3;
-
-    /** More would outrun the one thread that reads and hashes. */
-    private static final int MAX_ZSTD_THREADS = 4;
-
-    private static final int ZSTD_JOB_BYTES = 2 << 20;
 
     /** Bounds the memory for files whose other names are outside the backup. Further hard links become copies. */
     private static final int MAX_OPEN_LINKS = 250_000;
@@ -53,14 +49,6 @@ final class ArchiveWriter implements Closeable {
 
     private record FirstName(RawPath name, int linksLeft) {}
 
-    /** A file was truncated while it was read. */
-    static final class ShrunkException extends IOException {
-
-        ShrunkException(Path file) {
-            super(RawPath.of(file) + " became shorter while it was being archived");
-        }
-    }
-
     /** Writes to a stream, and collects the manifest in a scratch file because it can be long. */
     ArchiveWriter(OutputStream out, Path listFile, FileTrees.Progress progress) throws IOException {
         this.progress = progress;
@@ -68,17 +56,6 @@ final class ArchiveWriter implements Closeable {
         this.list = new BufferedOutputStream(Files.newOutputStream(listFile, StandardOpenOption.CREATE_NEW));
         this.manifest = new Manifest(list);
         this.tar = new AttributeTarStream(new BufferedOutputStream(out, Digests.BUFFER));
-    }
-
-    static OutputStream zstd(OutputStream out, boolean parallel) throws IOException {
-        return new ZstdOutputStreamNoFinalizer(out, ZSTD_LEVEL)
-                .setChecksum(true)
-                .setWorkers(
-                        parallel
-                                ? Math.min(
-                                        MAX_ZSTD_THREADS, Runtime.getRuntime().availableProcessors())
-                                : 0)
-                .setJobSize(ZSTD_JOB_BYTES);
     }
 
     /** Adds one entry that was found with these attributes. Sockets, pipes and devices hold no data and are left out. */
@@ -109,8 +86,10 @@ final class ArchiveWriter implements Closeable {
         FirstName first = links > 1 ? linked.remove(inode) : null;
         if (first == null) {
             try (InputStream in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
-                if (!addPadded(in, name, found, unix, attributes)) {
-                    throw new ShrunkException(file);
+                TarArchiveEntry entry = entry(name.bytes(), TarConstants.LF_NORMAL, found, unix);
+                entry.setSize(found.size());
+                if (!add(entry, in, Holes.mark(attributes, file, found.size()))) {
+                    throw new FileShrunkException(file);
                 }
             }
             first = new FirstName(name, links);
@@ -123,37 +102,33 @@ final class ArchiveWriter implements Closeable {
         }
     }
 
-    /**
-     * Adds an open file. It omits data that is appended during the read, as to a log file.
-     *
-     * @return false if the file has shrunk; its entry is then filled with zeros
-     */
-    boolean addPadded(
-            InputStream in,
-            RawPath name,
-            BasicFileAttributes found,
-            Map<String, Object> unix,
-            ExtendedAttributes attributes)
-            throws IOException {
-        TarArchiveEntry entry = entry(name.bytes(), TarConstants.LF_NORMAL, found, unix);
-        entry.setSize(found.size());
+    /** Adds the entry that stands for a stored tree. Its content is the tree's name in the backup. */
+    void addReference(Bulk bulk, RawPath name) throws IOException {
+        TarArchiveEntry entry = new TarArchiveEntry(bulk.listName().bytes());
+        entry.setSize(name.bytes().length());
+        entry.setMode(0600);
+        var unused = add(entry, new ByteArrayInputStream(name.bytes().getBytes(ISO_8859_1)), ExtendedAttributes.NONE);
+    }
+
+    /** Omits data that is appended during the read, as to a log file. Returns false if the file has shrunk. */
+    private boolean add(TarArchiveEntry entry, InputStream in, ExtendedAttributes attributes) throws IOException {
         tar.putArchiveEntry(entry, attributes);
         boolean whole = true;
-        for (long left = found.size(); left > 0; ) {
+        for (long left = entry.getSize(); left > 0; ) {
             int wanted = (int) Math.min(buffer.length, left);
             int n = whole ? in.read(buffer, 0, wanted) : -1;
             if (n < 0) {
+                // The stream cannot be closed with an incomplete entry.
                 whole = false;
                 n = wanted;
-                Arrays.fill(buffer, (byte) 0);
             }
             progress.before(n);
-            Digests.update(digest, buffer, n);
+            Digests.update(digest, buffer, 0, n);
             tar.write(buffer, 0, n);
             left -= n;
         }
         tar.closeArchiveEntry();
-        manifest.file(name, found.size(), Digest.hex(digest));
+        manifest.file(new RawPath(entry.getName()), entry.getSize(), Digest.hex(digest));
         return whole;
     }
 

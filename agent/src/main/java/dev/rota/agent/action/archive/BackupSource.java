@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.file.FileStatus;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.file.PinnedFile;
+import dev.rota.agent.store.LiveTree;
 import dev.rota.archive.RawPath;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,23 +18,33 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Walks the paths of one archive, without replaced data and without what a file {@code .rota-skip} among them lists. */
+/** Walks the paths of one archive, without replaced data, snapshots and what a file {@code .rota-skip} among them lists. */
 public final class BackupSource {
     /** The hard links of smaller files are not tracked in estimates, which bounds the memory. */
     private static final long LARGE_BYTES = 1 << 20;
 
+    static final long SMALL_BYTES = 2 << 20;
+    private static final long BYTES_PER_ENTRY = 1024;
     private static final long BLOCK_BYTES = 4096;
+
+    /** Of Snapper, NetApp and ZFS. */
+    private static final List<String> SNAPSHOTS = List.of(".snapshots", ".snapshot", ".zfs");
 
     private final Set<Path> skipped = new HashSet<>();
     private final Set<Object> counted = new HashSet<>();
 
     public BackupSource(Collection<Path> paths) throws IOException {
         for (Path path : paths) {
-            if (path.endsWith(".rota-skip") && Files.isRegularFile(path)) {
+            if (isSkipList(path)) {
                 Files.readAllLines(path, ISO_8859_1).forEach(line -> skipped.add(new RawPath(line).toPath()));
             }
         }
+    }
+
+    static boolean isSkipList(Path path) {
+        return path.endsWith(".rota-skip") && Files.isRegularFile(path);
     }
 
     static boolean isReplacedData(Path path) {
@@ -44,8 +57,43 @@ public final class BackupSource {
     }
 
     void visit(Path start, FileTrees.Visitor visitor) throws IOException {
-        FileTrees.visit(
-                start, path -> !path.equals(start) && (skipped.contains(path) || isReplacedData(path)), visitor);
+        FileTrees.visit(start, tree(start).omitted(), visitor);
+    }
+
+    /** The tree at a real path. */
+    LiveTree tree(Path start) throws IOException {
+        Set<Path> left = new HashSet<>(skipped);
+        for (String name : SNAPSHOTS) {
+            if (Files.isDirectory(start) && isOfTheSystem(start.resolve(name), FileStatus.read(start))) {
+                left.add(start.resolve(name));
+            }
+        }
+        return new LiveTree(start, path -> !path.equals(start) && (left.contains(path) || isReplacedData(path)));
+    }
+
+    /** As {@code snapshot_directories} in {@code lib/replace.sh}. A directory of the product may have such a name too. */
+    private static boolean isOfTheSystem(Path path, FileStatus parent) throws IOException {
+        return FileStatus.of(path)
+                .filter(FileStatus::isDirectory)
+                .filter(found -> found.device() != parent.device() || (found.uid() == 0 && parent.uid() != 0))
+                .isPresent();
+    }
+
+    /** Whether archiving the paths takes less time than starting a JVM. */
+    boolean isSmall(List<Path> paths) throws IOException {
+        return weight(paths, true) < SMALL_BYTES;
+    }
+
+    /** Counts each entry as some bytes, and optionally its content. It stops when the paths are not small. */
+    long weight(List<Path> paths, boolean withContent) throws IOException {
+        AtomicLong bytes = new AtomicLong();
+        for (Path path : paths) {
+            visit(path.toRealPath(), (file, found) -> {
+                long content = withContent && found.isRegularFile() ? found.size() : 0;
+                return bytes.addAndGet(content + BYTES_PER_ENTRY) < SMALL_BYTES;
+            });
+        }
+        return bytes.get();
     }
 
     /** Visits each path under its last name, following only the path itself if it is a link. */
@@ -67,7 +115,7 @@ public final class BackupSource {
         void visit(Path file, RawPath name, BasicFileAttributes found) throws IOException;
     }
 
-    /** The bytes of a path's files. A hard link to a file that this object has already counted adds nothing. */
+    /** The bytes of a path's files, without holes. A hard link to a file that this object has already counted adds nothing. */
     public long size(Path path) throws IOException, InterruptedException {
         return measure(path, false);
     }
@@ -86,7 +134,8 @@ public final class BackupSource {
         visit(FileTrees.realPath(path), (file, found) -> {
             if (found.isRegularFile()
                     && (found.size() < LARGE_BYTES || !hasLinks(file) || counted.add(found.fileKey()))) {
-                bytes[0] += onDisk ? blocks(found.size()) : found.size();
+                long data = PinnedFile.dataBytes(file, found.size());
+                bytes[0] += onDisk ? blocks(data) : data;
             } else if (found.isDirectory() && onDisk) {
                 bytes[0] += blocks(1);
             }

@@ -1,5 +1,6 @@
 package dev.rota.agent.action.archive;
 
+import dev.rota.agent.store.StoredTree;
 import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.EntrySink;
@@ -14,8 +15,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The second file of a backup that used a {@link Precopy}. The archive has an entry whose name holds the bulk's digest, and which lists the
- * bulk's files that belong to the backup: in their order there, each name ended by a zero byte.
+ * A part of a backup that is beside its archive. The archive has an entry whose name holds the part's digest.
+ *
+ * <p>A directory is a {@link StoredTree}, and the entry holds the name of that tree. A file is a tar from Rota 1.2.0 or 1.3.0, and the entry
+ * lists its files that belong to the backup: in their order there, each name ended by a zero byte. Those releases refuse a directory.
  */
 public record Bulk(String sha256) {
     private static final String LIST = "rota+bulk-";
@@ -27,7 +30,7 @@ public record Bulk(String sha256) {
         return after(LIST, name.bytes());
     }
 
-    /** The bulks beside an archive. It has at most one, unless its creation was interrupted. */
+    /** The bulks beside an archive. */
     static List<Bulk> of(Path archive) throws IOException {
         try (Stream<Path> files = Files.list(archive.toAbsolutePath().resolveSibling(""))) {
             return files.sorted()
@@ -42,11 +45,14 @@ public record Bulk(String sha256) {
                 : Optional.empty();
     }
 
-    /** The size of an archive together with its bulk. */
+    /** The size of an archive together with its bulks. A stored tree counts with the size of its files. */
     public static long sizeWith(Path archive) throws IOException {
         long bytes = Files.size(archive);
         for (Bulk bulk : of(archive)) {
-            bytes += Files.size(bulk.beside(archive));
+            Path part = bulk.beside(archive);
+            bytes += Files.isRegularFile(part)
+                    ? Files.size(part)
+                    : StoredTree.describedIn(part).map(StoredTree::bytes).orElse(0L);
         }
         return bytes;
     }

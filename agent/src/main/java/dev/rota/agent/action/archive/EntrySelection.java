@@ -62,7 +62,7 @@ final class EntrySelection implements EntrySink {
         }
     }
 
-    private boolean isWanted(RawPath name) {
+    boolean isWanted(RawPath name) {
         return omitted.isEmpty() || omitted.stream().noneMatch(name.toPath()::startsWith);
     }
 }

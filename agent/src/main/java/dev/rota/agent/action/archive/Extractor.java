@@ -7,6 +7,7 @@ import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.file.Holes;
 import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.EntryRules;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.commons.io.IOUtils;
 
 /**
  * Writes entries that have passed {@link EntryRules} into a private directory. It is empty but for links to empty directories, each of which
@@ -208,10 +210,11 @@ final class Extractor implements EntrySink {
         DiskSpace space = redirected
                 .getOrDefault(entry.name().toPath().getName(0), ordinary)
                 .space();
-        try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
-            for (int n = content.read(buffer); n >= 0; n = content.read(buffer)) {
-                space.use(n);
-                out.write(buffer, 0, n);
+        if (Holes.dataBytes(entry.attributes()).isPresent()) {
+            Holes.write(content, path, space);
+        } else {
+            try (OutputStream out = space.guard(Files.newOutputStream(path, StandardOpenOption.CREATE_NEW))) {
+                var unused = IOUtils.copyLarge(content, out, buffer);
             }
         }
         files++;
@@ -226,7 +229,7 @@ final class Extractor implements EntrySink {
         if (!backup) {
             return mode;
         }
-        Set<String> refused = new ExtendedAttributes(entry.attributes()).applyTo(path);
+        Set<String> refused = new ExtendedAttributes(Holes.unmarked(entry.attributes())).applyTo(path);
         refused.forEach(name -> refusals.putIfAbsent(name, entry.name()));
         return ExtendedAttributes.safeMode(mode, refused);
     }

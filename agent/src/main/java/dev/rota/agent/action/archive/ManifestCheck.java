@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -19,7 +21,7 @@ final class ManifestCheck implements EntrySink {
     private final MessageDigest digest = Digest.start();
     private final byte[] buffer = new byte[Digests.BUFFER];
     private String listed = "";
-    private Optional<Bulk> bulk = Optional.empty();
+    private final List<Bulk> bulks = new ArrayList<>();
     private long bulkFiles;
 
     @Override
@@ -34,10 +36,10 @@ final class ManifestCheck implements EntrySink {
 
     private void file(RawPath name, InputStream content) throws IOException {
         Optional<Bulk> list = Bulk.listedBy(name);
-        bulk = bulk.or(() -> list);
+        list.ifPresent(bulks::add);
         long size = 0;
         for (int n = content.read(buffer); n >= 0; n = content.read(buffer)) {
-            Digests.update(digest, buffer, n);
+            Digests.update(digest, buffer, 0, n);
             size += n;
             if (list.isPresent()) {
                 bulkFiles += IntStream.range(0, n).filter(i -> buffer[i] == 0).count();
@@ -50,7 +52,7 @@ final class ManifestCheck implements EntrySink {
         }
     }
 
-    /** Returns the number of files if everything matched. */
+    /** Returns the number of files, without those of stored trees, if everything matched. */
     long finish() throws BadArchiveException {
         if (!listed.equals(found.digest())) {
             throw new BadArchiveException("its content differs from its manifest");
@@ -58,7 +60,7 @@ final class ManifestCheck implements EntrySink {
         return found.files() + bulkFiles;
     }
 
-    Optional<Bulk> bulk() {
-        return bulk;
+    List<Bulk> bulks() {
+        return bulks;
     }
 }

@@ -7,12 +7,12 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionResult;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.Deadline;
+import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.exec.BundledScripts;
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.FileSystemSync;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DiskSpace;
-import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.action.Work;
 import dev.rota.contract.protocol.StepCode;
@@ -66,7 +66,7 @@ public final class RestoreAction implements Action<Work.Restore> {
         Path fresh = FileTrees.beside(place);
         try {
             DurableFiles.directory(fresh);
-            restore(from, sha256, new Staging(fresh, to, task));
+            restore(work, from, sha256, new Staging(fresh, to, task));
         } catch (IOException e) {
             if (DiskSpace.isFull(e)) {
                 throw new ActionFailure(StepCode.DISK_FULL, "restoring " + from + ": " + e.getMessage());
@@ -78,7 +78,7 @@ public final class RestoreAction implements Action<Work.Restore> {
         return ActionResult.at(task.context().clock().instant());
     }
 
-    private static void restore(Path from, String sha256, Staging staging)
+    private static void restore(Work.Restore work, Path from, String sha256, Staging staging)
             throws ActionFailure, IOException, InterruptedException {
         ActionTask task = staging.task();
         Path to = staging.to();
@@ -93,7 +93,12 @@ public final class RestoreAction implements Action<Work.Restore> {
         }
         ArchiveJob.Result unpacked = ArchiveRunner.run(
                 ArchiveJob.of(
-                        ArchiveJob.Operation.RESTORE, from, ArchiveJob.into(fresh, omitted), sha256, task.context()),
+                                ArchiveJob.Operation.RESTORE,
+                                from,
+                                ArchiveJob.into(fresh, omitted),
+                                sha256,
+                                task.context())
+                        .with(layout.replacedBy(work, to)),
                 task.progress());
         if (!unpacked.attributes().recorded()) {
             staging.adoptAccessRules(layout.origins());
@@ -112,7 +117,7 @@ public final class RestoreAction implements Action<Work.Restore> {
                 FileTrees.delete(target);
             }
             if (!FileTrees.exists(target) && (scratch || !linked)) {
-                move(entry, target);
+                FileTrees.move(entry, target);
             }
         }
         if (!FileTrees.entries(fresh).isEmpty()) {
@@ -176,10 +181,14 @@ public final class RestoreAction implements Action<Work.Restore> {
                     new ArrayList<>(List.of("flock", lock.toString(), "sh", "-c", LIBRARY + "\n" + script, "restore"));
             words.addAll(arguments);
             Map<String, String> variables = Map.of(
-                    "fresh", fresh.toString(),
-                    "to", to.toString(),
+                    "fresh",
+                    fresh.toString(),
+                    "to",
+                    to.toString(),
+                    StepContext.MERGE_PROGRAM,
+                    StepContext.mergeProgram(),
                     "ROTA_REPLACED_DIR",
-                            task.context().replaced().map(Path::toString).orElse(""));
+                    task.context().replaced().map(Path::toString).orElse(""));
             task.output()
                     .accept(RestoreLayout.run(
                             new CommandLine(words, variables, Optional.empty(), Optional.empty(), RunAs.self()),
@@ -224,19 +233,6 @@ public final class RestoreAction implements Action<Work.Restore> {
                 .orElseThrow(
                         () -> new ActionFailure(StepCode.BAD_PATH, "backup " + from + " has no digest file " + sidecar))
                 .split("\\s", 2)[0];
-    }
-
-    private static void move(Path saved, Path target) throws IOException {
-        // Moving a directory to another parent needs write permission on it.
-        boolean readOnly = Files.isDirectory(saved, NOFOLLOW_LINKS) && !Files.isWritable(saved);
-        int mode = FileModes.of(saved);
-        if (readOnly) {
-            FileModes.set(saved, mode | 0200);
-        }
-        Files.move(saved, target);
-        if (readOnly) {
-            FileModes.set(target, mode);
-        }
     }
 
     /** Each gets the owner of the directory above it. One of root's would lock the product's user out of its own directory. */

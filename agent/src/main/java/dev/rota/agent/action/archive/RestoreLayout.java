@@ -16,6 +16,7 @@ import dev.rota.contract.protocol.StepCode;
 import dev.rota.contract.recipe.Compose;
 import dev.rota.contract.template.Values;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,14 +45,25 @@ public record RestoreLayout(StepContext context) {
         return context.values().asMap().getOrDefault(Values.HOP_ID, "").endsWith(".back");
     }
 
-    /** Whether the step's hop will back this node up during its outage, and restores nothing. */
-    boolean precedesStoppedBackup() {
+    /** Whether the step's hop will back this node up, and restores nothing. */
+    boolean precedesBackup() {
         Map<String, String> values = context.values().asMap();
-        String backup = values.getOrDefault(Values.HOP_BACKUP, "");
-        boolean repeated = !backup.isEmpty() && "full-stop".equals(values.get(Values.HOP_MODE));
-        return (backup.equals(Values.STOPPED_BACKUP) || repeated)
+        return !values.getOrDefault(Values.HOP_BACKUP, "").isEmpty()
                 && values.getOrDefault(Values.HOP_RESTORE, "").isEmpty()
                 && !undoesTurn();
+    }
+
+    /** The paths that a restore will replace, as far as they are known. It unpacks only what differs from them. */
+    List<Path> replacedBy(Work.Restore restore, Path to) throws IOException {
+        if (!isScratch(to)) {
+            return origins().stream()
+                    .map(origin -> to.resolve(origin.getFileName()))
+                    .toList();
+        }
+        // Where the scratch directory has a link, the entry replaces that link's target instead.
+        return paths(restore.against()).stream()
+                .filter(path -> !Files.isSymbolicLink(to.resolve(path.getFileName())))
+                .toList();
     }
 
     /** Whether a rollback backs the data up first, because the recipe's restore does not keep all that it replaces. */
@@ -118,8 +130,12 @@ public record RestoreLayout(StepContext context) {
 
     /** The paths of an archive. Those that the backup itself creates need not exist. */
     List<Path> origins(Work.Archive archive) throws IOException {
+        return paths(archive.paths());
+    }
+
+    private List<Path> paths(List<String> templates) throws IOException {
         List<Path> all = new ArrayList<>();
-        for (String template : archive.paths()) {
+        for (String template : templates) {
             try {
                 ArchiveAction.entries(
                                 path(template).map(Path::toString).stream().toList())

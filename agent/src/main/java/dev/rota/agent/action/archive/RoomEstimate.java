@@ -7,6 +7,7 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.exec.sandbox.MountEntry;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.store.TreeSize;
 import dev.rota.contract.action.ActionSpec;
 import dev.rota.contract.action.Work;
 import dev.rota.contract.protocol.StepCode;
@@ -34,9 +35,6 @@ public final class RoomEstimate {
     private final List<MountEntry> mounts = MountEntry.all();
     private final Map<Object, Demand> demands = new LinkedHashMap<>();
 
-    /** The part of the backups that is already on the disk. */
-    private long precopied;
-
     /** The bytes by purpose on the file system of a path. */
     private record Demand(Path path, Map<String, Long> bytes) {}
 
@@ -46,21 +44,18 @@ public final class RoomEstimate {
         this.layout = new RestoreLayout(context);
         this.omitted = layout.movesMounts() ? layout.omittedMounts(Optional.empty(), deadline) : List.of();
         this.origins = layout.origins();
-        this.precopied = Precopy.room(context.places().precopy());
     }
 
     /** Adds an archive that is still to be made, without compression, and optionally a rollback to it. */
     public void addBackup(Work.Archive archive, boolean withRollback) throws IOException, InterruptedException {
         Path file = layout.path(archive.to()).orElse(context.places().backups());
         List<Path> paths = layout.origins(archive);
-        BackupSource saved = new BackupSource(paths);
         long bytes = 0;
         for (Path path : paths) {
-            bytes += saved.size(path);
+            TreeSize size = TreeSizes.of(context, path, paths);
+            bytes += size.bytes();
+            add(file, "the backup", size.cloned() ? 0 : size.unsavedBytes());
         }
-        long done = Math.min(bytes, precopied);
-        precopied -= done;
-        add(file, "the backup", bytes - done);
         if (!withRollback || layout.restorePhase().isEmpty()) {
             return;
         }
@@ -94,8 +89,9 @@ public final class RoomEstimate {
             throws ActionFailure, IOException, InterruptedException {
         Path lists = Files.createTempDirectory(context.places().backups(), ".measured");
         try {
-            ArchiveJob job =
-                    ArchiveJob.of(ArchiveJob.Operation.MEASURE, archive, ArchiveJob.into(lists, omitted), "", context);
+            ArchiveJob job = ArchiveJob.of(
+                            ArchiveJob.Operation.MEASURE, archive, ArchiveJob.into(lists, omitted), "", context)
+                    .with(layout.replacedBy(restore, layout.path(restore.to()).orElse(lists)));
             for (Map.Entry<Path, Long> entry :
                     ArchiveRunner.run(job, progress).sizes().entrySet()) {
                 addEntry(restore, entry.getKey(), entry.getValue());

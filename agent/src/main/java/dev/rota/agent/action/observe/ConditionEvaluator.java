@@ -7,13 +7,13 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.archive.ArchiveAction;
-import dev.rota.agent.action.archive.BackupSource;
-import dev.rota.agent.action.archive.Precopy;
+import dev.rota.agent.action.archive.TreeSizes;
 import dev.rota.agent.action.release.ReleaseDirectories;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.store.TreeSize;
 import dev.rota.contract.action.Condition;
 import dev.rota.contract.template.Values;
 import dev.rota.contract.version.Version;
@@ -184,12 +184,13 @@ public final class ConditionEvaluator {
         Path backups = context.places().backups();
         List<String> paths = ArchiveAction.entries(c.paths());
         ArchiveAction.checkPaths(paths, backups);
-        BackupSource source = new BackupSource(paths.stream().map(Path::of).toList());
         long needed = 0;
         for (String text : ArchiveAction.distinct(paths)) {
-            needed += source.size(Path.of(text));
+            TreeSize size = TreeSizes.of(
+                    context, Path.of(text), paths.stream().map(Path::of).toList());
+            needed += size.cloned() ? 0 : size.unsavedBytes();
         }
-        long free = DiskSpace.free(backups) + Precopy.room(context.places().precopy());
+        long free = DiskSpace.free(backups);
         return compared(
                 free - needed >= context.diskFloorBytes(),
                 "room at " + backups + " for a backup of up to " + size(needed) + " plus a reserve of "

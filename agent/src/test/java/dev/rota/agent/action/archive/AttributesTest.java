@@ -106,29 +106,20 @@ class AttributesTest {
     }
 
     @Test
-    void aPrecopyHasThemAndYieldsToLaterChanges() throws ActionFailure, IOException, InterruptedException {
-        assumeTrue(Shell.run(dir, "stat -f -c %T .").matches("(ext2/ext3|xfs|btrfs|zfs)\n"));
-        Instant settled = Instant.now();
-        Shell.run(dir, "sleep 0.03");
-        Path bulk = Files.createDirectories(bench.context.places().precopy()).resolve(Precopy.BULK);
-        ArchiveJob job =
-                ArchiveJob.of(ArchiveJob.Operation.PRECOPY, bulk, List.of(dir.resolve("files")), "", bench.context);
-        ArchiveJob.Listener silent = new ArchiveJob.Listener() {
-            @Override
-            public void start(String activity, long totalBytes) {}
-
-            @Override
-            public void add(long bytes) {}
-        };
-        assertThat(new ArchiveOperations(job, silent, false).precopy(settled, 1).files())
-                .isEqualTo(5);
+    void aStoredTreeHasThemAndAPartialRestoreBringsThemBack() throws ActionFailure, IOException, InterruptedException {
+        StoreBench store = new StoreBench(dir);
+        Shell.run(dir, "head -c 2M /dev/zero >files/large");
+        store.precopy();
         Shell.run(dir, "setfacl -m u:38:- files/shared/plain/file");
+        String expected = describe("files");
+        store.backUp("h1");
 
-        backUp("b.tar.zst");
-        bench.perform(new Work.Restore("${root}/b.tar.zst", "${root}/restored", List.of()));
+        store.restoreElsewhere("h1");
+        Shell.run(dir, "setfacl -R -m u:39:rx files; setfacl -d -m u:39:rx files/shared/plain");
+        store.rollBack("h1");
 
-        assertThat(Bulk.of(dir.resolve("b.tar.zst"))).hasSize(1);
-        assertThat(describe("restored/files")).isEqualTo(describe("files"));
+        assertThat(describe("restored/files")).isEqualTo(expected);
+        assertThat(describe("files")).isEqualTo(expected);
     }
 
     private void throughTheTreeOfACopy() throws ActionFailure, IOException, InterruptedException {

@@ -7,6 +7,7 @@ import dev.rota.agent.action.Bench;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.contract.action.Work;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.file.Digests;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -50,6 +51,22 @@ class ReleasedBackupsTest {
         new Bench(dir).perform(new Work.Restore(backup + "/backup.tar.zst", "${root}", List.of()));
         assertThat(Shell.run(dir, "cd data; cat link nnn* 'back\\slash'; stat -c %a M\303\274ller.txt; readlink slash"))
                 .isEqualTo("hello\nlong\nb\n640\nempty/\n");
+    }
+
+    /** Its bulk also has an earlier state of one file, and a file that was deleted before the stop. */
+    @Test
+    void aBackupInTwoPartsNeedsBoth(@TempDir Path backup) throws ActionFailure, IOException, InterruptedException {
+        Shell.run(backup, "cp " + FIXTURES.toAbsolutePath() + "/50324a92-parts.* .");
+        Path archive = backup.resolve("50324a92-parts.tar.zst");
+
+        assertThat(verify(archive)).containsEntry("backup.files", "2");
+        new Bench(dir).perform(new Work.Restore(archive.toString(), "${root}", List.of()));
+        assertThat(Shell.run(dir, "grep -r . files | sort")).isEqualTo("files/changed:new\nfiles/in/same:same\n");
+
+        Shell.run(backup, "echo | tee -a *.bulk-*");
+        StoredTreeTest.assertFails(() -> verify(archive), StepCode.BACKUP_CHANGED);
+        Shell.run(backup, "rm *.bulk-*");
+        StoredTreeTest.assertFails(() -> verify(archive), StepCode.BACKUP_MISSING);
     }
 
     @Test
