@@ -1,5 +1,6 @@
 package dev.rota.net;
 
+import com.google.common.primitives.Longs;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,8 +12,10 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
@@ -41,7 +44,7 @@ public final class HttpCall {
     public HttpCall(
             String method, URI url, Map<String, String> headers, ProxySettings.Route route, Duration connectLimit)
             throws IOException {
-        connection = (HttpURLConnection) url.toURL().openConnection(route.proxy());
+        connection = (HttpURLConnection) URI.create(url.toASCIIString()).toURL().openConnection(route.proxy());
         connection.setConnectTimeout(millis(connectLimit));
         connection.setInstanceFollowRedirects(false);
         connection.setRequestMethod(method);
@@ -72,31 +75,45 @@ public final class HttpCall {
     }
 
     /**
-     * Sends the request, and reads at most {@code maxBytes} of the response as UTF-8.
+     * Sends the request, and reads at most {@code maxBytes} of the response as UTF-8. It asks caches not to answer.
      *
      * @throws IOException if no response arrives within {@code limit}; {@link java.net.ConnectException} if nothing was sent
      */
     public Response send(Optional<String> body, Duration limit, int maxBytes) throws IOException {
         long end = System.nanoTime() + limit.toNanos();
         connection.setReadTimeout(millis(limit));
+        connection.setUseCaches(false);
         try {
             if (body.isPresent()) {
                 write(body.get().getBytes(StandardCharsets.UTF_8));
+            } else if (Set.of("POST", "PUT").contains(connection.getRequestMethod())) {
+                connection.setRequestProperty("Content-Length", "0");
             }
             int status = connection.getResponseCode();
             @Nullable InputStream stream = status >= 400 ? connection.getErrorStream() : connection.getInputStream();
-            byte[] bytes = stream == null ? new byte[0] : read(stream, maxBytes, end);
-            boolean truncated = bytes.length > maxBytes;
-            boolean hasBody = stream != null && status != 204 && status != 304;
-            long announced = connection.getContentLengthLong();
-            if (hasBody && !truncated && bytes.length < announced) {
-                throw new IOException("the response ended after " + bytes.length + " of " + announced + " bytes");
+            if (stream == null) {
+                return new Response(status, headers(), "", false);
             }
-            String text = new String(bytes, 0, Math.min(bytes.length, maxBytes), StandardCharsets.UTF_8);
-            return new Response(status, headers(), text, truncated);
+            byte[] bytes = read(stream, maxBytes, end);
+            boolean truncated = bytes.length > maxBytes;
+            byte[] kept = truncated ? Arrays.copyOf(bytes, maxBytes) : bytes;
+            return status / 100 == 1
+                    ? FinalResponse.parse(kept, truncated)
+                    : response(status, headers(), kept, truncated);
         } finally {
             connection.disconnect();
         }
+    }
+
+    /** Refuses a body that is shorter than announced. */
+    static Response response(int status, Map<String, String> headers, byte[] body, boolean truncated)
+            throws IOException {
+        @Nullable Long announced = Longs.tryParse(headers.getOrDefault("Content-Length", ""));
+        boolean hasBody = status != 204 && status != 304;
+        if (hasBody && !truncated && announced != null && body.length < announced) {
+            throw new IOException("the response ended after " + body.length + " of " + announced + " bytes");
+        }
+        return new Response(status, headers, new String(body, StandardCharsets.UTF_8), truncated);
     }
 
     /** The JDK never resends a streamed request, but drops the body of a 401 to one. A POST is not resent anyway. */
