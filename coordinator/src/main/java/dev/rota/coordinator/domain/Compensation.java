@@ -35,7 +35,8 @@ public record Compensation(String rollout, String node, Phase phase, Instant sin
             case DRAIN -> node + " was drained and not returned to service";
             case LEAVE -> node + " left the cluster and is not confirmed to have rejoined";
             case STOP -> node + " was stopped and is not confirmed to serve again";
-            case BEFORE_TURN -> "the before-turn command ran on " + node + ", but the after-turn command did not";
+            case BEFORE_TURN ->
+                "the before-turn command was requested on " + node + ", but the after-turn command has not run";
             default -> "phase " + phase.label() + " on " + node + " was not undone";
         };
     }

@@ -205,8 +205,7 @@ public final class RecoveryService {
                         String sentence = RemedyText.sentence(remedy);
                         if (first.isEmpty()) {
                             b.setWarnings(mixed, b.getWarnings(mixed) + "; " + sentence);
-                        } else if (!(first.get().getRepairable()
-                                && remedy.getStepsList().stream().allMatch(RemedyStep::hasRepair))) {
+                        } else if (!advises(first.get(), remedy)) {
                             first.get()
                                     .setAdvice(
                                             first.get().getRepairable()
@@ -218,6 +217,13 @@ public final class RecoveryService {
                     return b;
                 })
                 .exceptionally(logged -> b);
+    }
+
+    /** Whether the problem's own advice already names the remedy's commands. */
+    private static boolean advises(Problem.Builder problem, Remedy remedy) {
+        return RefusalCode.DATA_UNKNOWN.matches(problem.getCode())
+                ? remedy.getStepsList().stream().allMatch(RemedyStep::hasAccept)
+                : problem.getRepairable() && remedy.getStepsList().stream().allMatch(RemedyStep::hasRepair);
     }
 
     /** Fails with the refusal, and with what works instead. {@code rollback} means that the request was for one. */

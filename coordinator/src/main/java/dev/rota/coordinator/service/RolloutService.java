@@ -117,7 +117,9 @@ public final class RolloutService {
             }
             if (q.getControl() == RolloutControl.ROLLOUT_CONTROL_ACCEPT_MIGRATION) {
                 String reason = Requests.reason(q.getReason(), "accepting a migration");
-                return gate.respond(rollouts.acceptMigration(q.getRequestId(), q.getRollout(), reason, by), this::view);
+                return gate.respond(
+                        rollouts.control(q.getRequestId(), q.getRollout(), Event.Control.RETRY, reason, by),
+                        this::view);
             }
             boolean rollbackOnly = q.getControl() == RolloutControl.ROLLOUT_CONTROL_WAIVE_EVIDENCE;
             if (rollbackOnly || q.getControl() == RolloutControl.ROLLOUT_CONTROL_DISMISS_EVIDENCE) {

@@ -1,11 +1,14 @@
 package dev.rota.coordinator.rollout.engine;
 
 import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.protocol.StepCode;
 import dev.rota.coordinator.domain.Compensation;
+import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.rollout.state.NodeFacts;
 import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.turn.ClientAccess;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,6 +87,19 @@ public final class Compensations {
                 .flatMap(b -> b.lane(node).stream())
                 .flatMap(l -> l.steps().stream())
                 .anyMatch(p -> p.undo() && p.phase() == phase);
+    }
+
+    /**
+     * Clears the compensation of a before-turn command that never ran, because only an operator could undo it. After a conflict, it may
+     * have run in the part of the journal that was lost.
+     */
+    static RolloutState refused(RolloutState s, StepRecord step, StepReport report) {
+        boolean neverRan = step.phase() == Phase.BEFORE_TURN
+                && !StepCode.STEP_CONFLICT.name().equals(report.code())
+                && s.history().stream()
+                        .filter(r -> r.node().equals(step.node()) && r.phase() == Phase.BEFORE_TURN)
+                        .allMatch(r -> r.outcome() == StepReport.Outcome.REFUSED);
+        return neverRan ? without(s, new Compensation(s.id(), step.node(), step.phase(), step.startedAt())::equals) : s;
     }
 
     /** Clears the compensation that a finished step undoes. */

@@ -443,8 +443,9 @@ public final class SafetyRules {
     }
 
     private static boolean undoes(StepRecord r, Compensation c) {
+        boolean neverRan = r.outcome() == Outcome.REFUSED && r.phase() == Phase.BEFORE_TURN && r.phase() == c.phase();
         if (!r.node().equals(c.node()) || r.outcome() != Outcome.DONE) {
-            return false;
+            return r.node().equals(c.node()) && neverRan;
         }
         return r.gate().isPresent()
                 ? r.gate().get() == GatePurpose.VERIFY

@@ -58,7 +58,7 @@ final class StepResultHandler {
 
     private static RolloutState ended(RolloutState s, String node, Working w, StepReport r, Instant now) {
         StepRecord result = FailedMigrations.annotate(record(s, node, w, r, now), r.outputTail());
-        RolloutState recorded = s.with(result);
+        RolloutState recorded = Compensations.refused(s.with(result), result, r);
         if (r.outcome() == StepReport.Outcome.DONE) {
             return done(recorded, result, w, now);
         }

@@ -22,6 +22,7 @@ import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.calendar.AdmissionScheduler;
 import dev.rota.coordinator.runtime.calendar.WindowBindings;
+import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -145,12 +146,6 @@ public final class RolloutCommands {
         return change(requestId, rolloutRef, now -> new Event.Controlled(control, by, "", true, now));
     }
 
-    /** Records that the failed migration was repaired manually, and continues after it. */
-    public CompletableFuture<RolloutState> acceptMigration(
-            String requestId, String rolloutRef, String reason, String by) {
-        return control(requestId, rolloutRef, Event.Control.RETRY, reason, by);
-    }
-
     /** Removes the evidence against a rollout's hops, or waives it for the rollback of that upgrade. Returns the rollout's id. */
     public CompletableFuture<String> dismissEvidence(String requestId, String rolloutRef, boolean rollbackOnly) {
         return proposer.submit(() -> Optional.ofNullable(state.get().requests().get(requestId)), () -> {
@@ -257,15 +252,19 @@ public final class RolloutCommands {
     }
 
     private void require(RolloutState rollout, Event event, Map<String, NodeObservation> view) throws Refusal {
-        requireRecipe(rollout, event);
+        requireRunnable(rollout, event);
         requireUnchanged(rollout, event, view);
     }
 
-    /** Refuses an answer whose step every agent would refuse. */
-    private void requireRecipe(RolloutState rollout, Event event) throws Refusal {
+    /** Refuses an answer whose step would be refused. */
+    private void requireRunnable(RolloutState rollout, Event event) throws Refusal {
         boolean runsSteps = event instanceof Event.Controlled c
                 && c.control() != Event.Control.ABORT
                 && c.control() != Event.Control.PAUSE;
+        Optional<String> conflict = runsSteps ? RestoreCheck.conflict(rollout, agents::node) : Optional.empty();
+        if (conflict.isPresent()) {
+            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.NOT_NOW, conflict.get());
+        }
         if (runsSteps && preconditions.recipeStatus(rollout).equals(RecipeStatus.REPLACED)) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,

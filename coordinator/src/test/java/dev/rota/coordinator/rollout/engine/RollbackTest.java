@@ -6,6 +6,7 @@ import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
@@ -17,6 +18,7 @@ import dev.rota.coordinator.fixture.Observations;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.ledger.FailedVersions;
+import dev.rota.coordinator.plan.layout.TurnCommandLayout;
 import dev.rota.coordinator.rollout.state.Effect;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.NodeState.Gating;
@@ -483,5 +485,33 @@ class RollbackTest {
                         .rollout()
                         .rollbacks())
                 .containsKey("n1");
+    }
+
+    @Test
+    void aBeforeTurnCommandThatWasRefusedLeavesNothingToUndo() {
+        assertThat(beforeTurn().answer("n1", refusal("BUSY")).rollout().compensations())
+                .isEmpty();
+    }
+
+    @Test
+    void aRefusalDoesNotHideABeforeTurnCommandThatMayHaveRun() {
+        assertThat(beforeTurn().answer("n1", refusal("STEP_CONFLICT")).rollout().compensations())
+                .hasSize(1);
+        Drive retried =
+                beforeTurn().answer("n1", Outcome.FAILED).control(Control.RETRY).untilWorking("n1", Phase.BEFORE_TURN);
+        assertThat(retried.answer("n1", refusal("BUSY")).rollout().compensations())
+                .hasSize(1);
+    }
+
+    private static Drive beforeTurn() {
+        RolloutOptions options = RolloutOptions.DEFAULT.withCommands(TurnCommands.named("flush", "", "warm"));
+        return Drive.of(
+                        desk(),
+                        TurnCommandLayout.added(Plans.withOptions(desk().plan(), options), (node, name) -> PAUSE))
+                .untilWorking("n1", Phase.BEFORE_TURN);
+    }
+
+    private static StepReport refusal(String code) {
+        return new StepReport(Outcome.REFUSED, code, "no", "", "", 0, 0, 0, new TreeMap<>());
     }
 }

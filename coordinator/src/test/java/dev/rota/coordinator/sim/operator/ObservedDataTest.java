@@ -184,4 +184,25 @@ class ObservedDataTest {
     private static ClusterData data(Scripted s) {
         return DataRecords.of(s.world().committed(), "shop");
     }
+
+    @Test
+    void aRolloutThatTheAgentsAreAheadOfCanOnlyBeAborted() {
+        Scripted.run(OWN, s -> {
+            s.run(UPGRADE + " --canary 1 --pause-after-canary --before-turn flush --after-turn warm", "settle");
+            s.run("back-up-coordinator", "rota rollouts resume shop", "settle", "restore-coordinator", "sleep 15");
+            assertThat(s.output("rota rollouts resume shop")).contains("starts no more steps", "[NOT_NOW]");
+            s.run("rota rollouts abort shop", "settle");
+            assertThat(s.output("rota doctor")).doesNotContain("before-turn");
+        });
+    }
+
+    @Test
+    void theDoctorNamesEachAnswerAboutUnknownDataOnce() {
+        Scripted.run(SHARED, s -> {
+            s.run("install all 2.0", "rota nodes accept shop");
+            assertThat(s.output("rota doctor"))
+                    .containsOnlyOnce("shop --data 1.0")
+                    .containsOnlyOnce("shop --data 2.0");
+        });
+    }
 }
