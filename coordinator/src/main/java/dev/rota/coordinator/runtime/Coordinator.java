@@ -319,6 +319,7 @@ public final class Coordinator implements AutoCloseable {
                 steps.silentAgents,
                 steps.moduleWatch,
                 planning.repairs,
+                observation.revisions,
                 configuration,
                 core.clock);
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rota.coordinator.grpc.operator.ShopCalls;
 import dev.rota.coordinator.runtime.Shop;
+import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
@@ -67,6 +68,21 @@ class DoctorServiceTest {
             assertThat(p.getSentence()).startsWith("rollout chat-1 is held: n1 failed to install: ");
             assertThat(p.getRemedies(0).getName()).isEqualTo("retry");
             assertThat(p.getRepairable()).isFalse();
+        });
+    }
+
+    @Test
+    void anAgentWithAnotherRecipeIsFound() {
+        Hello other = Hello.newBuilder()
+                .setRecipe("shop")
+                .setRecipeDigest("f".repeat(64))
+                .build();
+        calls.shop().coordinator().agentEvents().connected("n2", other);
+        calls.shop().settle();
+
+        assertThat(problems()).anySatisfy(p -> {
+            assertThat(p.getCode()).isEqualTo("RECIPE_DIFFERS");
+            assertThat(p.getSentence()).contains("the agent of n2");
         });
     }
 

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.runtime.agents;
 
 import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.inventory.Inventory.Cluster;
 import dev.rota.coordinator.domain.plan.Patch;
@@ -8,6 +9,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.plan.PlanResult.Refused;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -100,6 +102,16 @@ public final class ClusterRecipes {
                     return node.connected() && !has(node, revision);
                 })
                 .findFirst();
+    }
+
+    /** Why no plan can use a revision on a cluster. */
+    public Optional<Refused> difference(Cluster cluster, Recipe revision) {
+        return lacking(revision, cluster.nodeNames())
+                .map(node -> new Refused(
+                        RefusalCode.RECIPE_DIFFERS,
+                        "recipe " + cluster.recipe() + " differs between the agent of " + node + " and the coordinator",
+                        "install the same file on both"
+                                + (Recipes.isBuiltIn(revision) ? ", or the same release of Rota" : "")));
     }
 
     /** False if a node's agent is connected and has none of this coordinator's revisions of the product's recipe. */

@@ -8,7 +8,6 @@ import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Reports configuration files that are not in force, or that contradict the nodes added at run time. */
 public final class ConfigurationDoctor {
@@ -45,14 +44,10 @@ public final class ConfigurationDoctor {
                         new Doctor.Finding(
                                 "",
                                 "",
-                                "",
                                 DiagnosticCode.CONFIGURATION.name(),
                                 "the configuration of coordinator " + other.name()
                                         + " differs from that of the leader, " + members.own() + ", in: "
                                         + String.join(", ", keys),
-                                Optional.empty(),
-                                "",
-                                false,
                                 "make these settings the same on both, and reload the changed coordinator; otherwise they change with each failover"));
             }
         }
@@ -63,12 +58,8 @@ public final class ConfigurationDoctor {
         return new Doctor.Finding(
                 "",
                 "",
-                "",
                 DiagnosticCode.CONFIGURATION.name(),
                 "coordinator " + coordinator + ": " + problem,
-                Optional.empty(),
-                "",
-                false,
                 "correct the file until 'rota-coordinator check' accepts it, then reload " + coordinator
                         + " (SIGHUP), or restart it if a setting needs that");
     }

@@ -38,15 +38,7 @@ public final class CopyDoctor {
                             .status(cluster.name(), node)
                             .flatMap(CopyMonitor.Status::problem)
                             .map(problem -> new Doctor.Finding(
-                                    "",
-                                    cluster.name(),
-                                    node,
-                                    DiagnosticCode.COPY_MISSING.name(),
-                                    problem,
-                                    Optional.empty(),
-                                    "",
-                                    false,
-                                    advice))
+                                    cluster.name(), node, DiagnosticCode.COPY_MISSING.name(), problem, advice))
                             .stream())
                     .toList();
             return policy.get().required()

@@ -25,6 +25,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.turn.OutsideChanges;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
@@ -49,6 +50,7 @@ public final class Doctor {
     private final SilentAgentMonitor silentAgents;
     private final ModuleMonitor moduleWatch;
     private final Repairs repairs;
+    private final ClusterRecipes revisions;
     private final ConfigurationDoctor configuration;
     private final Clock clock;
 
@@ -59,6 +61,7 @@ public final class Doctor {
             SilentAgentMonitor silentAgents,
             ModuleMonitor moduleWatch,
             Repairs repairs,
+            ClusterRecipes revisions,
             ConfigurationDoctor configuration,
             Clock clock) {
         this.state = state;
@@ -67,6 +70,7 @@ public final class Doctor {
         this.silentAgents = silentAgents;
         this.moduleWatch = moduleWatch;
         this.repairs = repairs;
+        this.revisions = revisions;
         this.configuration = configuration;
         this.clock = clock;
     }
@@ -90,7 +94,12 @@ public final class Doctor {
             Optional<Instant> since,
             String rollout,
             boolean repairable,
-            String advice) {}
+            String advice) {
+        /** A problem of unknown age that no rollout caused, and that Rota cannot repair. */
+        Finding(String cluster, String node, String code, String sentence, String advice) {
+            this("", cluster, node, code, sentence, Optional.empty(), "", false, advice);
+        }
+    }
 
     /** The findings for a cluster. */
     public List<Finding> cluster(Inventory.Cluster cluster) {
@@ -98,14 +107,10 @@ public final class Doctor {
         advice(cluster).stream()
                 .flatMap(advice -> advice.questions().open().stream())
                 .forEach(q -> all.add(new Finding(
-                        "",
                         cluster.name(),
                         q.subject().equals(cluster.name()) ? "" : q.subject(),
                         RefusalCode.DATA_UNKNOWN.name(),
                         q.problem(),
-                        Optional.empty(),
-                        "",
-                        false,
                         q.answers())));
         all.addAll(leftOver(cluster.name(), state.get().clusterFacts().leftOver(cluster.name())));
         for (String n : cluster.nodeNames()) {
@@ -153,16 +158,15 @@ public final class Doctor {
                     new Topology(cluster, recipe, agents.observations(cluster), List.of())
                             .refusal()
                             .ifPresent(r -> all.add(new Finding(
-                                    "",
                                     cluster.name(),
                                     "",
                                     r.code(),
                                     r.sentence(),
-                                    Optional.empty(),
-                                    "",
-                                    false,
                                     "correct it; no plan can be made until then")));
                 }
+                revisions
+                        .difference(cluster, recipe)
+                        .ifPresent(r -> all.add(new Finding(cluster.name(), "", r.code(), r.cause(), r.advice())));
             });
         }
         return List.copyOf(all);
@@ -185,14 +189,10 @@ public final class Doctor {
                 advice.halfMigrated().filter(unfit -> advice.current(view).isEmpty());
         if (shared.isPresent()) {
             return List.of(new Finding(
-                    "",
                     cluster.name(),
                     "",
                     shared.get().code(),
                     "the shared data is half migrated",
-                    Optional.empty(),
-                    "",
-                    false,
                     shared.get().sentence()));
         }
         return cluster.nodeNames().stream()
@@ -201,14 +201,10 @@ public final class Doctor {
                         .current(node, view)
                         .filter(unfit -> !RefusalCode.DATA_UNKNOWN.matches(unfit.code()))
                         .map(unfit -> new Finding(
-                                "",
                                 cluster.name(),
                                 node,
                                 unfit.code(),
                                 "the release on " + node + " does not fit its data",
-                                Optional.empty(),
-                                "",
-                                false,
                                 unfit.sentence()))
                         .stream())
                 .toList();
@@ -303,9 +299,9 @@ public final class Doctor {
                         DiagnosticCode.MODULES_DIFFER.name(),
                         a.sentence(),
                         a.reload(),
-                        advice(a.reload()))));
+                        ReloadAnswers.advice(state.get(), a.reload()))));
         found.stale().forEach((node, s) -> {
-            String advice = advice(s.reload());
+            String advice = ReloadAnswers.advice(state.get(), s.reload());
             all.add(module(
                     cluster,
                     node,
@@ -318,10 +314,6 @@ public final class Doctor {
                             : advice));
         });
         return all;
-    }
-
-    private String advice(String reload) {
-        return ReloadAnswers.advice(state.get(), reload);
     }
 
     private static Finding module(
@@ -391,14 +383,10 @@ public final class Doctor {
         return problems.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Finding(
-                        "",
                         cluster,
                         node,
                         RefusalCode.QUERY_FAILED.name(),
                         node + " could not be checked: " + String.join("; ", problems),
-                        Optional.empty(),
-                        "",
-                        false,
                         "see 'rota why " + node + "' and the agent's log"));
     }
 

@@ -56,7 +56,6 @@ public final class FailoverDoctor {
     }
 
     private static Doctor.Finding finding(String cluster, String sentence, String advice) {
-        return new Doctor.Finding(
-                "", cluster, "", DiagnosticCode.COORDINATOR.name(), sentence, Optional.empty(), "", false, advice);
+        return new Doctor.Finding(cluster, "", DiagnosticCode.COORDINATOR.name(), sentence, advice);
     }
 }

@@ -53,7 +53,6 @@ final class QuorumDoctor {
                 .toList();
         boolean lost = total - stopped.size() < majority;
         return Optional.of(new Doctor.Finding(
-                "",
                 cluster.name(),
                 "",
                 (lost ? DiagnosticCode.QUORUM_LOST : DiagnosticCode.QUORUM_AT_RISK).name(),
@@ -62,9 +61,6 @@ final class QuorumDoctor {
                                 : serving == majority ? "one more failure breaks the quorum" : "the quorum may be lost")
                         + group.where() + ": " + serving + " of " + total + " nodes are known to serve, and it needs "
                         + majority,
-                Optional.empty(),
-                "",
-                false,
                 stopped.isEmpty()
                         ? "check " + String.join(", ", missing) + ", whose state is unknown"
                         : "bring back " + String.join(", ", missing)));

@@ -266,8 +266,7 @@ public final class ServiceDoctor {
         }
 
         private void add(String node, Enum<?> code, String sentence, String advice) {
-            findings.add(new Doctor.Finding(
-                    "", cluster.name(), node, code.name(), sentence, Optional.empty(), "", false, advice));
+            findings.add(new Doctor.Finding(cluster.name(), node, code.name(), sentence, advice));
         }
     }
 }

@@ -25,14 +25,10 @@ final class VersionDoctor {
         return Optional.of(new TreeSet<>(running.values()))
                 .filter(versions -> versions.size() > 2)
                 .map(versions -> new Doctor.Finding(
-                        "",
                         cluster.name(),
                         "",
                         RefusalCode.MIXED_VERSIONS.name(),
                         "the nodes run " + versions + ", and a cluster may run at most two versions",
-                        Optional.empty(),
-                        "",
-                        false,
                         new VersionSpread(cluster.name(), recipe, running, releases).advice()));
     }
 }

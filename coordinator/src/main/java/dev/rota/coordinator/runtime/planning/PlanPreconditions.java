@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.loader.Recipes;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.recipe.Recipe;
@@ -230,14 +229,10 @@ public final class PlanPreconditions {
                     RefusalCode.STALE_PLAN,
                     "the coordinator's recipe " + cluster.recipe() + " has changed since planning; make a new plan");
         }
-        Optional<String> node = revisions.lacking(revision.get(), cluster.nodeNames());
-        if (node.isPresent()) {
+        Optional<PlanResult.Refused> differs = revisions.difference(cluster, revision.get());
+        if (differs.isPresent()) {
             throw new Refusal(
-                    Kind.REFUSED,
-                    RefusalCode.RECIPE_DIFFERS,
-                    "recipe " + cluster.recipe() + " differs between the agent of " + node.get()
-                            + " and the coordinator; install the same file on both"
-                            + (Recipes.isBuiltIn(revision.get()) ? ", or the same release of Rota" : ""));
+                    Kind.REFUSED, RefusalCode.RECIPE_DIFFERS, differs.get().sentence());
         }
     }
 
