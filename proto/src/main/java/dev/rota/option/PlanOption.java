@@ -204,7 +204,7 @@ public enum PlanOption {
     AFTER_TURN(
             text("after_turn", "COMMAND"),
             inTurns().and(RELOAD, RESTORE, REJOIN).inherited(onClusters()).byDefault("none"),
-            "Run this command on each node once it serves again, also after its rollback."),
+            "Run this command on each node once it serves again, also if this rollout rolls it back."),
     IN_WINDOW(
             window("in_window"),
             inTurns().and(RELOAD, RESTORE, PlanKind.BACKUP).notInSteps(),

@@ -147,7 +147,7 @@ final class ClusterDefaultsTest {
     @Test
     void aRefusalNamesTheDefaultsThatMayHaveCausedIt() {
         assertThatThrownBy(() -> plan(chat().setRestart(true).setMinServing(3)))
-                .hasMessageEndingWith("(from the cluster's defaults: max-unavailable: 2)");
+                .hasMessageEndingWith("(options added by the cluster's defaults: max-unavailable: 2)");
     }
 
     @Test

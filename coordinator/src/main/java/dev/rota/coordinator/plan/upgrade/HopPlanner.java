@@ -226,8 +226,7 @@ final class HopPlanner {
         return new Refused(
                 RefusalCode.ROLLED_BACK_BEFORE,
                 in.cluster().name() + " was rolled back from " + f.version() + " in rollout " + f.rollout() + " at "
-                        + f.at() + ": " + f.why() + "; to try again, give a reason: 'rota plan "
-                        + in.cluster().name() + " --to " + upgrade.to() + " --again WHY'");
+                        + f.at() + ": " + f.why() + "; to try again, add --again WHY");
     }
 
     /** The reason for the retry. It is dropped if no version on the path was rolled back. */

@@ -144,9 +144,8 @@ public final class UpgradePlanner {
             return refusal(
                     RefusalCode.PATH_FORBIDDEN,
                     "the path from " + from + " to " + to + " has " + hops.size() + " hops, and the limit is "
-                            + MAX_HOPS + "; plan the first part with 'rota plan "
-                            + in.cluster().name() + " --to "
-                            + hops.get(MAX_HOPS - 1).to() + "'");
+                            + MAX_HOPS + "; plan the first part with --to "
+                            + hops.get(MAX_HOPS - 1).to());
         }
         if (isPartial()) {
             return refusal(

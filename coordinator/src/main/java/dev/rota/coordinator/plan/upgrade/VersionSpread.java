@@ -46,13 +46,14 @@ public record VersionSpread(
         if (path(oldest, newest(), false) instanceof PathResult.Found found) {
             Hop next = found.hops().get(0);
             String command = "first run 'rota upgrade " + cluster + " --to " + next.to();
+            String otherOptions = "', adding the options that you need, such as a window or turn commands";
             boolean separately = recipe.clustering().clustered()
                     ? recipe.upgrades().procedure().soft(next.change(), false)
                     : !recipe.clustering().dataShared();
             if (separately && narrows(oldest, next.to())) {
-                return command + " --nodes " + behind + "'";
+                return command + " --nodes " + behind + otherOptions;
             } else if (found.hops().size() == 1 && next.migrations().isEmpty()) {
-                return command + " --mode full-stop'";
+                return command + " --mode full-stop" + otherOptions;
             }
         }
         return "first upgrade " + behind + " to " + newest() + " with the product's own procedure";

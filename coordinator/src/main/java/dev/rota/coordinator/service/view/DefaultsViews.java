@@ -49,14 +49,10 @@ public final class DefaultsViews {
         if (options.isEmpty() || !(Futures.cause(failure) instanceof Refusal refusal)) {
             return failure;
         }
-        return CAUSED_BY_OPTIONS.stream()
-                .filter(code -> code.matches(refusal.code()))
-                .findFirst()
-                .<Throwable>map(code -> new Refusal(
-                        refusal.kind(),
-                        code,
-                        refusal.getMessage() + " (from the cluster's defaults: " + String.join(", ", options) + ")"))
-                .orElse(failure);
+        String added = " (options added by the cluster's defaults: " + String.join(", ", options) + ")";
+        return CAUSED_BY_OPTIONS.stream().anyMatch(code -> code.matches(refusal.code()))
+                ? refusal.reworded(refusal.getMessage() + added)
+                : failure;
     }
 
     private static List<String> spelled(PlanDefaults defaults) {

@@ -88,7 +88,7 @@ class HopsPlanTest {
         assertThat(situation.refused().code()).isEqualTo("PATH_FORBIDDEN");
         assertThat(situation.refused().sentence())
                 .contains("has 31 hops, and the limit is 30")
-                .contains("rota plan chat --to 1.30");
+                .contains("the first part with --to 1.30");
     }
 
     @Test

@@ -22,7 +22,7 @@ class RolledBackBeforeTest {
                             "rollout r0",
                             Situation.T0.toString(),
                             "start of n2 failed",
-                            "rota plan chat --to 23.04 --again");
+                            "to try again, add --again WHY");
         });
     }
 
