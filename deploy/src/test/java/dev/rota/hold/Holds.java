@@ -34,6 +34,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.UnknownSteps;
 import dev.rota.coordinator.service.view.RolloutViews;
+import dev.rota.wire.operator.v1.Rollout;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -353,6 +354,8 @@ final class Holds {
         Predicate<String> connected = node -> true;
         return ExplanationView.text(
                 RolloutViews.explanation("chat-1", s, WaitExplanation.explain(s, calendar, connected, now)),
-                new Page(WIDTH, false, now.plusSeconds(90), ZoneOffset.UTC));
+                Rollout.getDefaultInstance(),
+                new Page(WIDTH, false, now.plusSeconds(90), ZoneOffset.UTC),
+                false);
     }
 }

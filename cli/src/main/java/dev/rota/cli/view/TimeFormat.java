@@ -51,6 +51,14 @@ public final class TimeFormat {
         return Units.elapsed(Duration.between(instant(time), page.now()));
     }
 
+    /** How long something took, or has taken so far if {@code end} is unset. Empty if {@code start} is unset. */
+    public static String took(Timestamp start, Timestamp end, Page page) {
+        if (start.equals(Timestamp.getDefaultInstance())) {
+            return "";
+        }
+        return end.equals(Timestamp.getDefaultInstance()) ? age(start, page) : Units.elapsed(between(start, end));
+    }
+
     public static Duration between(Timestamp from, Timestamp to) {
         return Duration.between(instant(from), instant(to));
     }

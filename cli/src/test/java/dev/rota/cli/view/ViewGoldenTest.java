@@ -193,17 +193,17 @@ class ViewGoldenTest {
                 new View<>("report-measured", OversightSamples.measured(), RolloutView::summary),
                 new View<>("rollout-probed", OversightSamples.probed(), RolloutView::text),
                 new View<>("report-probed", OversightSamples.probed(), RolloutView::summary),
-                new View<>("why", Samples.explanation(), ExplanationView::text),
+                new View<>("why", Samples.explanation(), ViewGoldenTest::why),
                 new View<>("plan-limits", StallSamples.limits(), (p, page) -> PlanView.text(p, page, true)),
                 new View<>("rollout-stalled", StallSamples.stalled(), RolloutView::text),
                 new View<>("live-stalled", StallSamples.stalled(), (r, page) -> live(r, "", page)),
                 new View<>("status-alarm", StallSamples.alarm(), StatusView::text),
-                new View<>("why-long", StallSamples.lengthy(), ExplanationView::text),
+                new View<>("why-long", StallSamples.lengthy(), ViewGoldenTest::why),
                 new View<>(
                         "why-long-all",
                         StallSamples.lengthy(),
                         (e, page) -> ExplanationView.text(e, Rollout.getDefaultInstance(), page, true)),
-                new View<>("why-empty", Explanation.getDefaultInstance(), ExplanationView::text),
+                new View<>("why-empty", Explanation.getDefaultInstance(), ViewGoldenTest::why),
                 new View<>("log", Samples.log(), LogView::text),
                 new View<>("live-running", Samples.running(), (r, page) -> live(r, "", page)),
                 new View<>("live-held", Samples.held(), (r, page) -> live(r, "", page)),
@@ -358,5 +358,9 @@ class ViewGoldenTest {
 
     private static String plan(Plan plan, Page page) {
         return PlanView.text(plan, page, false);
+    }
+
+    private static String why(Explanation explanation, Page page) {
+        return ExplanationView.text(explanation, Rollout.getDefaultInstance(), page, false);
     }
 }

@@ -11,6 +11,7 @@ import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.access.Principal;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.fixture.Recordings;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.journal.RaftJournal;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Registry;
@@ -42,6 +43,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -246,7 +248,7 @@ class ReleasedInstallationTest {
                 resources.add(new RaftJournal(DataLayout.journal(config.data()), "c1", Optional.empty())),
                 relay,
                 config.inventory(),
-                CoordinatorAddresses.alone("c1"),
+                new CoordinatorAddresses("c1", new TreeMap<>()),
                 config.recipes(),
                 resources.add(AuditWiring.stepLogs(config.data())),
                 () -> now,
@@ -254,7 +256,7 @@ class ReleasedInstallationTest {
                     throw new AssertionError(failure);
                 },
                 new ExternalMonitoring(
-                        ExternalMonitoring.none().checks(), config.checks(), config.commands(), config.review())));
+                        Unmonitored.monitoring().checks(), config.checks(), config.commands(), config.review())));
         coordinator.start();
         DirectoryArtifactStore store = DirectoryArtifactStore.open(DataLayout.artifacts(config.data()));
         OperatorApi api = OperatorWiring.create(

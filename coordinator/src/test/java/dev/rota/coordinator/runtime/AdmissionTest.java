@@ -12,6 +12,7 @@ import dev.rota.coordinator.domain.notification.NotificationKind;
 import dev.rota.coordinator.domain.review.NotesReview;
 import dev.rota.coordinator.domain.review.ReviewFacts;
 import dev.rota.coordinator.domain.review.ReviewRule;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
@@ -441,7 +442,7 @@ final class AdmissionTest {
         config.use(new ClusterConfig.Settings(
                 config.settings().inventory(),
                 config.recipes(),
-                new ExternalMonitoring(ExternalMonitoring.none().checks(), Map.of("chat", checks))));
+                new ExternalMonitoring(Unmonitored.monitoring().checks(), Map.of("chat", checks))));
     }
 
     private static Observation facts(String storage) {

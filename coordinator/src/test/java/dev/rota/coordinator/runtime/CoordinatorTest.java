@@ -17,6 +17,7 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.PlanRequest;
@@ -25,7 +26,6 @@ import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.port.JournalFullException;
 import dev.rota.coordinator.port.StepLogs;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -161,14 +161,14 @@ public final class CoordinatorTest {
                 journal,
                 relay,
                 inventory,
-                CoordinatorAddresses.alone("c1"),
+                new CoordinatorAddresses("c1", new TreeMap<>()),
                 recipes(),
                 new NoLogs(),
                 () -> Instant.now().plus(ahead).truncatedTo(ChronoUnit.MICROS),
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                ExternalMonitoring.none());
+                Unmonitored.monitoring());
         c.start();
         return c;
     }

@@ -11,11 +11,11 @@ import dev.rota.coordinator.domain.plan.NodeSelection;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.ArtifactReplication;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -26,6 +26,7 @@ import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.StepOutcome;
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,14 +51,14 @@ class MissedHazardTest {
                 new MemoryJournal(MemoryJournal.empty(), 1),
                 relay,
                 chat.inventory(),
-                CoordinatorAddresses.alone("c1"),
+                new CoordinatorAddresses("c1", new TreeMap<>()),
                 chat.recipes(),
                 new CoordinatorTest.NoLogs(),
                 () -> Situation.T0,
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                ExternalMonitoring.none());
+                Unmonitored.monitoring());
         coordinator.start();
         agents = new FakeAgents(
                 release.artifact().sha256(),
@@ -89,7 +90,7 @@ class MissedHazardTest {
     }
 
     private void upgradeRota() {
-        coordinator.config().use(new ClusterConfig.Settings(chat.inventory(), CURRENT, ExternalMonitoring.none()));
+        coordinator.config().use(new ClusterConfig.Settings(chat.inventory(), CURRENT, Unmonitored.monitoring()));
         agents.recipe(CURRENT.find("ejabberd").orElseThrow().digest());
         agents.connectAll(coordinator);
     }

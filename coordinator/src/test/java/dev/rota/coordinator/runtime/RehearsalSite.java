@@ -7,13 +7,13 @@ import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.notification.Notification;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notification.NotificationRules;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.JournalException;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.runtime.approval.ApprovalCommands;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
@@ -127,14 +127,14 @@ final class RehearsalSite implements AgentLinks, AutoCloseable {
                         "shop",
                         NODES.stream().map(n -> new Inventory.Node(n, "")).toList(),
                         new TreeMap<>()))),
-                CoordinatorAddresses.alone("c1"),
+                new CoordinatorAddresses("c1", new TreeMap<>()),
                 recipes,
                 new CoordinatorTest.NoLogs(),
                 () -> now,
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                ExternalMonitoring.none(),
+                Unmonitored.monitoring(),
                 EventLoops.engine(),
                 (before, entry) -> {
                     var outcome = CoordinatorStateMachine.apply(before, entry);

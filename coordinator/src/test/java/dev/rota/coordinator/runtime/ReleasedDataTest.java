@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -95,7 +96,7 @@ class ReleasedDataTest {
             journal.start(replica);
             journal.barrier().toCompletableFuture().join();
             replica.raiseFeatureLevel(new CoordinatorMembers(
-                    journal, replica::state, replica::featureLevel, CoordinatorAddresses.alone("c1")));
+                    journal, replica::state, replica::featureLevel, new CoordinatorAddresses("c1", new TreeMap<>())));
             assertThat(replica.quiet()).succeedsWithin(Duration.ofSeconds(30));
             assertThat(replica.featureLevel()).isEqualTo(FeatureLevel.SUPPORTED);
             assertThat(failures).isEmpty();

@@ -5,6 +5,7 @@ import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.ArtifactReplication;
@@ -33,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -134,14 +136,14 @@ final class RotaFleet implements AgentLinks, AutoCloseable {
                 new Inventory(List.of(
                         cluster("control", Recipes.ROTA, NODES.subList(0, 3)),
                         cluster("chat", "sample", NODES.subList(3, 6)))),
-                CoordinatorAddresses.alone(name),
+                new CoordinatorAddresses(name, new TreeMap<>()),
                 recipes,
                 new CoordinatorTest.NoLogs(),
                 () -> Instant.ofEpochMilli(System.currentTimeMillis()).plus(ahead),
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                new ExternalMonitoring(ExternalMonitoring.none().checks(), settings));
+                new ExternalMonitoring(Unmonitored.monitoring().checks(), settings));
         runtime.rota()
                 .connect(
                         Objects.requireNonNull(versions.get(name)),

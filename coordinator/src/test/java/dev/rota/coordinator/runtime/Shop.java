@@ -8,6 +8,7 @@ import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.fixture.Reloads;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.JournalException;
@@ -79,7 +80,7 @@ public final class Shop implements AutoCloseable {
                 directory,
                 EventLoops.engine(),
                 edit.apply(RECIPE),
-                new ExternalMonitoring(ExternalMonitoring.none().checks(), Map.of("chat", settings)));
+                new ExternalMonitoring(Unmonitored.monitoring().checks(), Map.of("chat", settings)));
     }
 
     /** With these external checks. */
@@ -88,7 +89,7 @@ public final class Shop implements AutoCloseable {
     }
 
     Shop(Path directory, ScheduledExecutorService loop) throws IOException, JournalException {
-        this(directory, loop, RECIPE, ExternalMonitoring.none());
+        this(directory, loop, RECIPE, Unmonitored.monitoring());
     }
 
     private Shop(Path directory, ScheduledExecutorService loop, String recipe, ExternalMonitoring settings)
@@ -103,7 +104,7 @@ public final class Shop implements AutoCloseable {
                         "shop",
                         NODES.stream().map(n -> new Inventory.Node(n, "")).toList(),
                         new TreeMap<>()))),
-                CoordinatorAddresses.alone("c1"),
+                new CoordinatorAddresses("c1", new TreeMap<>()),
                 Recipes.load(directory),
                 new CoordinatorTest.NoLogs(),
                 () -> now,

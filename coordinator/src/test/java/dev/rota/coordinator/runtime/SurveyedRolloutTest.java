@@ -13,11 +13,11 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Installations;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.ArtifactReplication;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
@@ -26,6 +26,7 @@ import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,14 +58,14 @@ class SurveyedRolloutTest {
                 new MemoryJournal(MemoryJournal.empty(), 1),
                 relay,
                 shop.inventory(),
-                CoordinatorAddresses.alone("c1"),
+                new CoordinatorAddresses("c1", new TreeMap<>()),
                 shop.recipes(),
                 new CoordinatorTest.NoLogs(),
                 () -> Situation.T0,
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                ExternalMonitoring.none());
+                Unmonitored.monitoring());
         coordinator.start();
         agents = new FakeAgents(
                 release.artifact().sha256(),

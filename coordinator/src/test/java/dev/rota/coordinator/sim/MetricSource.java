@@ -4,6 +4,7 @@ import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.monitoring.MetricPolicy;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.fixture.Watched;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
@@ -54,7 +55,7 @@ final class MetricSource {
                         schedule.in(1 + schedule.random(2_000), () -> process.execute(() -> answer.accept(result)));
                     }
                 },
-                Map.of(world.plan().cluster(), ClusterChecks.none().withMetrics(Optional.of(metrics))));
+                Map.of(world.plan().cluster(), Unmonitored.exceptFor(Optional.of(metrics))));
     }
 
     private CheckResult answer(Check.Query check) {

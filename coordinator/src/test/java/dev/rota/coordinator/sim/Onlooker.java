@@ -4,6 +4,7 @@ import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.monitoring.BlockerResult;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
 import dev.rota.coordinator.domain.monitoring.ProbePlan;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
 import dev.rota.coordinator.port.check.ClusterChecks;
@@ -86,7 +87,7 @@ final class Onlooker {
                     .monitoringPolicy()
                     .metrics()
                     .map(policy -> metrics.asked(process, policy))
-                    .orElseGet(ExternalMonitoring::none);
+                    .orElseGet(Unmonitored::monitoring);
         }
         return new ExternalMonitoring(
                 (check, timeout, answer) -> schedule.in(1 + schedule.random(LATENCY_MS), () -> {

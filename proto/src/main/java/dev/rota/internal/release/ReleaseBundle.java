@@ -158,7 +158,8 @@ public final class ReleaseBundle {
         }
     }
 
-    private static byte[] head(Path file) throws IOException {
+    /** Enough of a file to recognise its format and architecture. */
+    public static byte[] head(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return in.readNBytes(ArtifactFormat.HEAD_BYTES);
         }

@@ -10,6 +10,7 @@ import dev.rota.contract.artifact.ArtifactFormat;
 import dev.rota.contract.artifact.BundleManifest;
 import dev.rota.contract.protocol.StepCode;
 import dev.rota.file.DurableFiles;
+import dev.rota.internal.release.ReleaseBundle;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -61,8 +62,8 @@ public final class FetchedArtifact {
             DurableFiles.move(fresh, file);
         }
         // 64-bit hosts usually run the 32-bit binaries of their family.
-        Optional<Architecture> built =
-                Architecture.ofBinary(head(file)).filter(a -> a != Architecture.I386 && a != Architecture.ARMHF);
+        Optional<Architecture> built = Architecture.ofBinary(ReleaseBundle.head(file))
+                .filter(a -> a != Architecture.I386 && a != Architecture.ARMHF);
         if (built.isPresent() && !built.equals(Architecture.named(architecture()))) {
             throw new ActionFailure(
                     StepCode.NO_ARTIFACT,
@@ -110,13 +111,7 @@ public final class FetchedArtifact {
     }
 
     public static ArtifactFormat format(Path file) throws IOException {
-        return ArtifactFormat.of(head(file));
-    }
-
-    private static byte[] head(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return in.readNBytes(ArtifactFormat.HEAD_BYTES);
-        }
+        return ArtifactFormat.of(ReleaseBundle.head(file));
     }
 
     private BundleManifest manifest() throws ActionFailure, IOException {

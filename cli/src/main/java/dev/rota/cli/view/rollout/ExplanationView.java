@@ -32,11 +32,6 @@ public final class ExplanationView {
 
     private ExplanationView() {}
 
-    /** Renders the explanation on one screen. Evidence that does not fit is elided in the middle, with a count. */
-    public static String text(Explanation explanation, Page page) {
-        return text(explanation, Rollout.getDefaultInstance(), page, false);
-    }
-
     /**
      * Renders the explanation.
      *

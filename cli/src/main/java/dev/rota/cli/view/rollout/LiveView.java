@@ -87,7 +87,8 @@ public final class LiveView {
 
     private static String progress(Rollout rollout, Page page) {
         return ProgressBar.of(rollout.getStepsDone(), rollout.getStepsTotal()) + "  steps " + rollout.getStepsDone()
-                + "/" + rollout.getStepsTotal() + "  " + RolloutsView.took(rollout, page);
+                + "/" + rollout.getStepsTotal() + "  "
+                + TimeFormat.took(rollout.getStartedAt(), rollout.getEndedAt(), page);
     }
 
     private static List<NodeProgress> busiest(Rollout rollout, int most) {

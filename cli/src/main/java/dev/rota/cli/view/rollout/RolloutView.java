@@ -147,7 +147,7 @@ public final class RolloutView {
                 .field("restores", rollout.getRestores().isEmpty() ? "" : "backup " + rollout.getRestores())
                 .field("started", started(rollout))
                 .field("ended", rollout.hasEndedAt() ? TimeFormat.full(rollout.getEndedAt()) : "")
-                .field("duration", RolloutsView.took(rollout, page))
+                .field("duration", TimeFormat.took(rollout.getStartedAt(), rollout.getEndedAt(), page))
                 .field("product", share(rollout.getProductMs()))
                 .field("held", rollout.getHeldMs() == 0 ? "" : share(rollout.getHeldMs()))
                 .field("overhead", share(rollout.getOverheadMs()))

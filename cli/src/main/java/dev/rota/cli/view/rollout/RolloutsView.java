@@ -8,7 +8,6 @@ import dev.rota.cli.view.layout.Column;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Table;
 import dev.rota.cli.view.layout.Text;
-import dev.rota.cli.view.layout.Units;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutList;
 
@@ -38,21 +37,11 @@ public final class RolloutsView {
                         Cell.of(OutcomeView.state(rollout), OutcomeView.tone(rollout)),
                         Cell.of(rollout.getStepsDone() + "/" + rollout.getStepsTotal()),
                         Cell.of(rollout.hasStartedAt() ? TimeFormat.full(rollout.getStartedAt()) : ""),
-                        Cell.of(took(rollout, page))));
+                        Cell.of(TimeFormat.took(rollout.getStartedAt(), rollout.getEndedAt(), page))));
         Text text = new Text(page).table(0, table);
         rollouts.getRolloutsList().stream()
                 .filter(Rollout::hasBarred)
                 .forEach(rollout -> ScheduleView.notice(rollout.getId(), rollout.getBarred(), text));
         return text.toString();
-    }
-
-    /** How long the rollout took, or has taken so far; empty before its start. */
-    static String took(Rollout rollout, Page page) {
-        if (!rollout.hasStartedAt()) {
-            return "";
-        }
-        return rollout.hasEndedAt()
-                ? Units.elapsed(TimeFormat.between(rollout.getStartedAt(), rollout.getEndedAt()))
-                : TimeFormat.age(rollout.getStartedAt(), page);
     }
 }

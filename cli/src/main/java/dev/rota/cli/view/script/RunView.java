@@ -10,7 +10,6 @@ import dev.rota.cli.view.layout.Table;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
-import dev.rota.cli.view.layout.Units;
 import dev.rota.cli.view.rollout.HoldView;
 import dev.rota.cli.view.rollout.LiveView;
 import dev.rota.wire.operator.v1.Run;
@@ -56,7 +55,7 @@ public final class RunView {
                         Cell.of(run.getStepsDone() + "/" + run.getStepsTotal()),
                         Cell.of(run.getInWindow()),
                         Cell.of(TimeFormat.full(run.getStartedAt())),
-                        Cell.of(took(run, page)),
+                        Cell.of(TimeFormat.took(run.getStartedAt(), run.getEndedAt(), page)),
                         Cell.of(run.getBy())));
         unfinished(runs.getRunsList(), text.table(0, table));
     }
@@ -87,7 +86,7 @@ public final class RunView {
                 .field("by", run.getBy())
                 .field("started", TimeFormat.full(run.getStartedAt()))
                 .field("ended", run.hasEndedAt() ? TimeFormat.full(run.getEndedAt()) : "")
-                .field("duration", took(run, page))
+                .field("duration", TimeFormat.took(run.getStartedAt(), run.getEndedAt(), page))
                 .field("steps", run.getStepsDone() + " of " + run.getStepsTotal() + " finished");
         if (run.hasBarred()) {
             text.field("waiting", TimeFormat.readable(run.getBarred().getSentence(), page), Tone.WARN)
@@ -133,7 +132,7 @@ public final class RunView {
         List<String> lines = new ArrayList<>();
         lines.add(page.paint(Tone.STRONG, "run " + run.getId()) + "  " + page.paint(tone(run), run.getState()));
         lines.add(ProgressBar.of(run.getStepsDone(), run.getStepsTotal()) + "  steps " + run.getStepsDone() + "/"
-                + run.getStepsTotal() + "  " + took(run, page));
+                + run.getStepsTotal() + "  " + TimeFormat.took(run.getStartedAt(), run.getEndedAt(), page));
         if (run.hasBarred() && !run.hasRollout()) {
             lines.add(page.paint(Tone.WARN, TextWidth.clip(waits(run, page), page.width())));
         }
@@ -161,7 +160,7 @@ public final class RunView {
         steps.forEach(step -> table.row(
                 Cell.of(step.getNumber()),
                 Cell.state(step.getState()),
-                Cell.of(took(step, page)),
+                Cell.of(TimeFormat.took(step.getStartedAt(), step.getEndedAt(), page)),
                 Cell.of(step.getRollout()),
                 Cell.of((step.getInFinally() ? "finally: " : "") + step.getTitle()),
                 Cell.of(result(step))));
@@ -179,21 +178,6 @@ public final class RunView {
         boolean tolerated = failures > 0 && run.getState().equals("succeeded");
         return TextWidth.orDash(run.getState())
                 + (tolerated ? " with " + failures + (failures == 1 ? " failure" : " failures") : "");
-    }
-
-    private static String took(RunProgress step, Page page) {
-        if (!step.hasStartedAt()) {
-            return "";
-        }
-        return step.hasEndedAt()
-                ? Units.elapsed(TimeFormat.between(step.getStartedAt(), step.getEndedAt()))
-                : TimeFormat.age(step.getStartedAt(), page);
-    }
-
-    private static String took(Run run, Page page) {
-        return run.hasEndedAt()
-                ? Units.elapsed(TimeFormat.between(run.getStartedAt(), run.getEndedAt()))
-                : TimeFormat.age(run.getStartedAt(), page);
     }
 
     private static Cell state(Run run) {

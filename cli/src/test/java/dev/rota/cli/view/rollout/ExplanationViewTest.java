@@ -6,6 +6,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Hold;
+import dev.rota.wire.operator.v1.Rollout;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Collections;
@@ -154,6 +155,8 @@ class ExplanationViewTest {
     }
 
     private static List<String> lines(Explanation.Builder explanation) {
-        return ExplanationView.text(explanation.build(), PAGE).lines().toList();
+        return ExplanationView.text(explanation.build(), Rollout.getDefaultInstance(), PAGE, false)
+                .lines()
+                .toList();
     }
 }

@@ -33,7 +33,9 @@ class WaitViewTest {
                 .build();
         for (List<String> screen : List.of(
                 LiveView.lines(rollout, "", 24, PAGE),
-                ExplanationView.text(why, PAGE).lines().toList())) {
+                ExplanationView.text(why, Rollout.getDefaultInstance(), PAGE, false)
+                        .lines()
+                        .toList())) {
             assertThat(screen).hasSizeLessThan(24).allMatch(line -> line.length() <= 80);
             assertThat(screen.get(0)).contains("no quorum");
             assertThat(String.join("\n", screen)).contains("port closed", "x509");

@@ -71,10 +71,6 @@ public record ClusterChecks(
      */
     public record Metrics(MetricPolicy policy, Map<String, String> headers, Duration timeout) {}
 
-    public ClusterChecks withMetrics(Optional<Metrics> gates) {
-        return new ClusterChecks(probe, blockers, quorum, defaults, approval, review, gates, rehearsal);
-    }
-
     public Optional<MetricPolicy> metricPolicy() {
         return metrics.map(Metrics::policy);
     }

@@ -24,12 +24,6 @@ public record ExternalMonitoring(
         this(checks, clusters, Map.of(), ReviewRule.OPTIONAL);
     }
 
-    /** No checks or commands. */
-    public static ExternalMonitoring none() {
-        return new ExternalMonitoring(
-                (check, timeout, answer) -> answer.accept(new CheckResult(false, "nothing is configured")), Map.of());
-    }
-
     public ClusterChecks of(String cluster) {
         return clusters.getOrDefault(cluster, ClusterChecks.none().withReview(review));
     }

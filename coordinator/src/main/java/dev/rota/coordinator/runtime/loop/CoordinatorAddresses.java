@@ -14,9 +14,4 @@ public record CoordinatorAddresses(String own, SortedMap<String, String> configu
     public CoordinatorAddresses {
         configured = Collections.unmodifiableSortedMap(new TreeMap<>(configured));
     }
-
-    /** The addresses of a standalone coordinator. */
-    public static CoordinatorAddresses alone(String name) {
-        return new CoordinatorAddresses(name, new TreeMap<>());
-    }
 }

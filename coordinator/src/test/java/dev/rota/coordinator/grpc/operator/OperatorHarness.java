@@ -8,12 +8,12 @@ import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.artifact.DirectoryArtifactStore;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.grpc.agent.AgentConnections;
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.logs.DirectoryStepLogs;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.port.ArtifactReplication;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.MemoryJournal;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
@@ -101,7 +101,7 @@ public final class OperatorHarness implements AutoCloseable {
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                ExternalMonitoring.none());
+                Unmonitored.monitoring());
         first.accept(coordinator);
         coordinator.start();
         catalogue = coordinator.newCatalogue(store, ArtifactReplication.ALONE);

@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.ArtifactPeers;
@@ -16,7 +17,6 @@ import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.port.Journal.Member;
 import dev.rota.coordinator.port.Journal.Role;
 import dev.rota.coordinator.port.StepLogs;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.MemoryArtifacts;
 import dev.rota.coordinator.runtime.MemoryJournal;
@@ -103,14 +103,14 @@ class ArtifactReconcilerTest {
                 journal,
                 nobody,
                 new Inventory(List.of()),
-                CoordinatorAddresses.alone("c1"),
+                new CoordinatorAddresses("c1", new TreeMap<>()),
                 Recipes.load(null),
                 nobody,
                 () -> now,
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                ExternalMonitoring.none());
+                Unmonitored.monitoring());
         coordinator.start();
         journal.members(List.of(
                 new Member("c1", Role.FOLLOWER, true, OptionalLong.empty()),

@@ -10,12 +10,12 @@ import dev.rota.coordinator.domain.StepKey;
 import dev.rota.coordinator.domain.catalogue.NoteRef;
 import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.notes.ParsedNotes;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.StepLogs;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.MemoryArtifacts;
 import dev.rota.coordinator.runtime.MemoryJournal;
@@ -26,6 +26,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -71,14 +72,14 @@ class CatalogueTest {
                 new MemoryJournal(entries, entries.size() + 1),
                 nobody,
                 new Inventory(List.of()),
-                CoordinatorAddresses.alone("c1"),
+                new CoordinatorAddresses("c1", new TreeMap<>()),
                 Recipes.load(null),
                 nobody,
                 () -> Instant.EPOCH,
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                ExternalMonitoring.none());
+                Unmonitored.monitoring());
         coordinator.start();
         catalogue = coordinator.newCatalogue(store, ArtifactReplication.ALONE);
     }

@@ -32,7 +32,10 @@ class MajorityReplicationTest {
     private final SortedMap<String, CompletableFuture<Void>> asked = new TreeMap<>();
     private final MajorityReplication copies = new MajorityReplication(
             new CoordinatorMembers(
-                    journal, CoordinatorState::empty, () -> FeatureLevel.SUPPORTED, CoordinatorAddresses.alone("c1")),
+                    journal,
+                    CoordinatorState::empty,
+                    () -> FeatureLevel.SUPPORTED,
+                    new CoordinatorAddresses("c1", new TreeMap<>())),
             new ArtifactPeers() {
                 @Override
                 public CompletableFuture<Void> hold(String coordinator, Collection<StoredArtifact> artifacts) {

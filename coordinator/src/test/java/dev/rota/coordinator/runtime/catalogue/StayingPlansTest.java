@@ -10,13 +10,13 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.PlanRequests;
 import dev.rota.coordinator.fixture.Reloads;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -87,14 +87,14 @@ class StayingPlansTest {
                         "shop",
                         NODES.stream().map(n -> new Inventory.Node(n, "")).toList(),
                         new TreeMap<>()))),
-                CoordinatorAddresses.alone("c1"),
+                new CoordinatorAddresses("c1", new TreeMap<>()),
                 Recipes.load(directory),
                 new CoordinatorTest.NoLogs(),
                 () -> Instant.now().truncatedTo(ChronoUnit.MICROS),
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                ExternalMonitoring.none());
+                Unmonitored.monitoring());
         coordinator.start();
         agents = new FakeAgents("", RecipeLoader.load(RECIPE, "shop").digest(), coordinator, "1.0", NODES);
         relay.to(agents);

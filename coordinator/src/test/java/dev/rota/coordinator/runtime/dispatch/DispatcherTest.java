@@ -11,11 +11,11 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.check.ClusterChecks;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.runtime.ManualTimers;
 import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
@@ -72,7 +72,7 @@ class DispatcherTest {
     private final Dispatcher dispatcher = dispatcher();
 
     private Dispatcher dispatcher() {
-        LoopChecks checks = new LoopChecks(ExternalMonitoring.none().checks(), loop);
+        LoopChecks checks = new LoopChecks(Unmonitored.monitoring().checks(), loop);
         Clock clock = drive::now;
         return new Dispatcher(
                 CoordinatorState::empty,

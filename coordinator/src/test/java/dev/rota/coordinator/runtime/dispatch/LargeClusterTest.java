@@ -9,10 +9,10 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.check.ClusterChecks;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -149,7 +149,7 @@ class LargeClusterTest {
                     .recipeText(text -> RECIPE + moreRecipe)
                     .bounds(maxUnavailable, 1));
             nodes = new LiveNodes(() -> drive.state().inventory(), drive::now, new ClockSkewMonitor("c1", drive::now));
-            LoopChecks checks = new LoopChecks(ExternalMonitoring.none().checks(), loop);
+            LoopChecks checks = new LoopChecks(Unmonitored.monitoring().checks(), loop);
             dispatcher = new Dispatcher(
                     CoordinatorState::empty,
                     nodes,

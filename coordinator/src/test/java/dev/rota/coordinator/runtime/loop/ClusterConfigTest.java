@@ -7,7 +7,7 @@ import dev.rota.coordinator.codec.FeatureLevel;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
 import dev.rota.coordinator.domain.plan.FailurePolicy;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
+import dev.rota.coordinator.fixture.Unmonitored;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class ClusterConfigTest {
                 List.of(new Inventory.Cluster("wiki", "compose.wiki", List.of(new Inventory.Node("n1", "")))));
         AtomicInteger level = new AtomicInteger(FeatureLevel.KEPT_WRITES - 1);
         ClusterConfig config = new ClusterConfig(
-                new ClusterConfig.Settings(inventory, Recipes.load(null), ExternalMonitoring.none()),
+                new ClusterConfig.Settings(inventory, Recipes.load(null), Unmonitored.monitoring()),
                 () -> InventoryChanges.NONE,
                 level::get);
 

@@ -11,6 +11,7 @@ import dev.rota.coordinator.port.JournalException;
 import dev.rota.coordinator.runtime.MemoryJournal;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +20,8 @@ class FeatureLevelTest {
     private final MemoryJournal journal = new MemoryJournal(MemoryJournal.empty(), 1);
     private final Replica replica = new Replica(
             journal, leads -> {}, cause -> {}, CoordinatorStateMachine::apply, (index, entry, before, after) -> {});
-    private final CoordinatorMembers members =
-            new CoordinatorMembers(journal, replica::state, replica::featureLevel, CoordinatorAddresses.alone("c1"));
+    private final CoordinatorMembers members = new CoordinatorMembers(
+            journal, replica::state, replica::featureLevel, new CoordinatorAddresses("c1", new TreeMap<>()));
 
     @BeforeEach
     void start() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rota.coordinator.domain.monitoring.MetricGate;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.fixture.Watched;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
@@ -52,7 +53,7 @@ class MetricQueriesTest {
         return new ExternalMonitoring(
                 (check, timeout, answer) -> answer.accept(
                         prometheus.apply(((Check.Query) check).query().promql())),
-                Map.of("chat", ClusterChecks.none().withMetrics(metrics)));
+                Map.of("chat", Unmonitored.exceptFor(metrics)));
     }
 
     private Plan plan() {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.contract.loader.Recipes;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.notification.NotificationBacklog;
+import dev.rota.coordinator.fixture.Unmonitored;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Journal.Member;
 import dev.rota.coordinator.port.Journal.Role;
-import dev.rota.coordinator.port.check.ExternalMonitoring;
 import dev.rota.coordinator.port.notification.NotificationTarget;
 import dev.rota.coordinator.port.notification.NotificationTransport.Receipt;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -49,14 +50,14 @@ class BacklogReplicatorTest {
                 journal,
                 new CoordinatorTest.Relay(),
                 new Inventory(List.of()),
-                CoordinatorAddresses.alone("c1"),
+                new CoordinatorAddresses("c1", new TreeMap<>()),
                 Recipes.load(null),
                 new CoordinatorTest.NoLogs(),
                 loop::time,
                 failure -> {
                     throw new AssertionError(failure);
                 },
-                ExternalMonitoring.none());
+                Unmonitored.monitoring());
         NotificationTarget pager = new NotificationTarget(
                 "pager",
                 new NotificationTarget.Run(List.of("false")),

@@ -10,6 +10,7 @@ import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,10 @@ class ReadBarrierTest {
     private final ReadBarrier reads = new ReadBarrier(
             journal,
             new CoordinatorMembers(
-                    journal, CoordinatorState::empty, () -> FeatureLevel.SUPPORTED, CoordinatorAddresses.alone("c1")));
+                    journal,
+                    CoordinatorState::empty,
+                    () -> FeatureLevel.SUPPORTED,
+                    new CoordinatorAddresses("c1", new TreeMap<>())));
 
     @Test
     void questionsThatComeDuringARoundShareTheNextOne() {

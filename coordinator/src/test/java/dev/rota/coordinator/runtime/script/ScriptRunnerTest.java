@@ -140,7 +140,7 @@ class ScriptRunnerTest {
                 journal,
                 relay,
                 new Inventory(List.of(chat)),
-                CoordinatorAddresses.alone("c1"),
+                new CoordinatorAddresses("c1", new TreeMap<>()),
                 Recipes.load(directory),
                 new CoordinatorTest.NoLogs(),
                 () -> Instant.now().plus(ahead.get()).truncatedTo(ChronoUnit.MICROS),
