@@ -45,6 +45,8 @@ public final class WorkerProcess {
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        // The agent's launcher makes glibc return freed memory at once, which would triple the time for a small file.
+        builder.environment().keySet().removeIf(name -> name.startsWith("MALLOC_"));
         Process process = builder.start();
         try {
             // Reading a pipe cannot be interrupted.

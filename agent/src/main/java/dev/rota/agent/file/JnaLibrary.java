@@ -15,6 +15,8 @@ public final class JnaLibrary {
     /** Takes the first usable one of the directories that zstd tries. It loads nothing, and does nothing once one is chosen. */
     public static void locate(Path... directories) {
         if (System.getProperty(DIRECTORY) == null) {
+            // Otherwise JNA runs ldconfig. Only the C library is used, which is loaded already.
+            System.setProperty("jna.platform.library.path", "");
             ZstdLibrary.candidates(directories).stream()
                     .filter(JnaLibrary::allowsPrograms)
                     .findFirst()

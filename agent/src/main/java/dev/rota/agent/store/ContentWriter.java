@@ -64,8 +64,9 @@ final class ContentWriter {
             return true;
         }
         boolean isDue = pass.inspects() && (Integer.parseInt(sha256, 0, 2, 16) - today) % DAYS_TO_READ_ALL == 0;
-        if (earlier.get().hasUntouched(sha256) && (!isDue || earlier.get().isSound(sha256))) {
-            return inPlace || objects.link(earlier.get(), sha256);
+        Optional<Path> object = earlier.get().findUntouched(sha256);
+        if (object.isPresent() && (!isDue || earlier.get().isSound(sha256))) {
+            return inPlace || objects.link(object.get(), sha256);
         }
         if (inPlace) {
             objects.delete(sha256);
@@ -100,10 +101,8 @@ final class ContentWriter {
 
     /** The earlier index need not name this object, which an interrupted pass may have left incomplete. */
     private boolean sharesMovedFile(String sha256) throws IOException {
-        return earlier.isPresent()
-                && earlier.get().hasUntouched(sha256)
-                && earlier.get().isSound(sha256)
-                && objects.link(earlier.get(), sha256);
+        Optional<Path> object = earlier.isPresent() ? earlier.get().findUntouched(sha256) : Optional.empty();
+        return object.isPresent() && earlier.get().isSound(sha256) && objects.link(object.get(), sha256);
     }
 
     private String digestOfClone(Path name, long size) throws IOException {

@@ -31,6 +31,7 @@ final class IndexReader implements Closeable {
     private final boolean sameBoot;
     private final Path origin;
     private @Nullable StoredEntry next;
+    private @Nullable String line;
 
     private IndexReader(Reader text) throws IOException {
         this.lines = new BufferedReader(text, Digests.BUFFER);
@@ -64,7 +65,7 @@ final class IndexReader implements Closeable {
     /** The next entry, without consuming it. */
     Optional<StoredEntry> peek() throws IOException {
         if (next == null) {
-            String line = lines.readLine();
+            line = lines.readLine();
             next = line == null ? null : StoredEntry.parse(line, sameBoot);
         }
         return Optional.ofNullable(next);
@@ -76,9 +77,13 @@ final class IndexReader implements Closeable {
         return entry;
     }
 
+    /** The line of the entry that was returned last. Copying it is much faster than formatting the entry again. */
+    String line() {
+        return Objects.requireNonNull(line) + "\n";
+    }
+
     /** Skips to the next entry of that kind, without parsing the others. It must not follow {@link #peek}. */
     Optional<StoredEntry> nextHardLink() throws IOException {
-        String line;
         do {
             line = lines.readLine();
         } while (line != null && !line.startsWith(ArchiveEntry.Kind.HARD_LINK.name()));

@@ -4,7 +4,6 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
-import dev.rota.agent.file.FileStatus;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.contract.text.Digest;
 import dev.rota.file.Digests;
@@ -36,14 +35,16 @@ record ObjectDirectory(Path path) {
 
     Optional<Path> find(String sha256) {
         Path compressed = place(sha256, COMPRESSED);
-        return Files.exists(compressed)
+        return Files.isRegularFile(compressed)
                 ? Optional.of(compressed)
-                : Optional.of(place(sha256, "")).filter(Files::exists);
+                : Optional.of(place(sha256, "")).filter(Files::isRegularFile);
     }
 
-    boolean hasUntouched(String sha256) throws IOException {
+    Optional<Path> findUntouched(String sha256) throws IOException {
         Optional<Path> object = find(sha256);
-        return object.isPresent() && FileStatus.read(object.get()).modified().equals(UNTOUCHED);
+        boolean isUntouched = object.isPresent()
+                && Files.getLastModifiedTime(object.get()).toInstant().equals(UNTOUCHED);
+        return isUntouched ? object : Optional.empty();
     }
 
     /** Reads the object, and says whether it has its digest. */
@@ -63,13 +64,11 @@ record ObjectDirectory(Path path) {
     }
 
     /** Shares an object of another directory. Returns false if that cannot be linked. */
-    boolean link(ObjectDirectory other, String sha256) throws IOException {
-        Optional<Path> object = other.find(sha256);
+    boolean link(Path object, String sha256) throws IOException {
         try {
-            if (object.isPresent()) {
-                Files.createLink(withShard(path.resolve(other.path.relativize(object.get()))), object.get());
-            }
-            return object.isPresent();
+            Files.createLink(
+                    withShard(place(sha256, object.toString().endsWith(COMPRESSED) ? COMPRESSED : "")), object);
+            return true;
         } catch (FileSystemException e) {
             return find(sha256).isPresent();
         }

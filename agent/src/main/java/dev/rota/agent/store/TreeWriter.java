@@ -9,6 +9,7 @@ import dev.rota.agent.file.FileStatus;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.file.Holes;
 import dev.rota.agent.file.PinnedFile;
+import dev.rota.archive.ArchiveEntry.Kind;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.EntryRules;
 import dev.rota.archive.RawPath;
@@ -73,7 +74,7 @@ final class TreeWriter {
                 OutputStream out = new BufferedOutputStream(Files.newOutputStream(index), Digests.BUFFER)) {
             writeLine(out, IndexReader.header(tree.origin()));
             tree.walk((file, name, found) -> {
-                add(out, file, name, found, before.seek(name, this::outdate));
+                add(out, file, name, found, before);
                 return true;
             });
             before.drain(this::outdate);
@@ -92,17 +93,20 @@ final class TreeWriter {
         return stored;
     }
 
-    private void add(OutputStream out, Path file, String name, FileStatus found, Optional<StoredEntry> before)
+    private void add(OutputStream out, Path file, String name, FileStatus found, IndexReader earlier)
             throws IOException {
         if (Thread.currentThread().isInterrupted()) {
             throw new InterruptedIOException("the backup was interrupted");
         }
         EntryRules.requireLength(new RawPath(name));
+        Optional<StoredEntry> before = earlier.seek(name, this::outdate);
         Optional<StoredEntry> entry = entry(file, name, found, before);
         String content = entry.map(StoredEntry::content).orElse("");
         before.filter(old -> !old.content().equals(content)).ifPresent(this::outdate);
         if (entry.isPresent()) {
-            writeLine(out, entry.get().line());
+            // After a reboot, the line has a stamp that its entry lacks.
+            boolean isSameLine = entry.equals(before) && !entry.get().stamp().isEmpty();
+            writeLine(out, isSameLine ? earlier.line() : entry.get().line());
             files += entry.get().isFile() ? 1 : 0;
         }
         if (!content.isEmpty()) {
@@ -155,7 +159,9 @@ final class TreeWriter {
                 && before.get().isUnchanged(found)
                 && contents.share(before.get().content())) {
             StoredEntry same = before.get();
-            entry = Optional.of(StoredEntry.of(name, found, same.content(), "", same.stamp(), same.attributes()));
+            entry = same.kind() == Kind.FILE
+                    ? before
+                    : Optional.of(StoredEntry.of(name, found, same.content(), "", same.stamp(), same.attributes()));
         } else {
             entry = read(file, name, before);
         }
