@@ -146,6 +146,7 @@ public final class JobManager implements AutoCloseable {
 
     /** Resumes every step that an earlier agent process left unfinished, and locks the replaced data that none of them uses. */
     public synchronized void resume() throws IOException {
+        store.sweep();
         prune();
         Set<Path> inUse = new HashSet<>();
         for (Map.Entry<JobId, JobDirectory> e : store.open().entrySet()) {
@@ -609,7 +610,7 @@ public final class JobManager implements AutoCloseable {
         }
         Optional<StepResult> result = open.getOrDefault(id, Optional.empty());
         if (result.isPresent()) {
-            store.directory(id).ack();
+            store.acknowledge(id);
             open.remove(id);
             prune();
         }

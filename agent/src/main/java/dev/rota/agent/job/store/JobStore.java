@@ -9,19 +9,23 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** Locates, lists and prunes job directories. */
+/** Locates, lists and prunes job directories. Not thread-safe. */
 public final class JobStore {
     /** A directory is renamed before deletion, so that a partly deleted one does not look like an unfinished step. */
     private static final String DOOMED = ".doomed-";
 
     private final Path root;
     private final int limit;
+
+    /** Oldest first. Listing them on disk after every step would delay the next one. */
+    private final Set<JobId> acknowledged = new LinkedHashSet<>();
 
     /**
      * Opens the store.
@@ -32,6 +36,11 @@ public final class JobStore {
         this.root = root;
         this.limit = limit;
         DurableFiles.directories(root);
+        all().entrySet().stream()
+                .filter(job -> job.getValue().isAcked())
+                .map(job -> Map.entry(job.getKey(), ackedAt(job.getValue())))
+                .sorted(Map.Entry.comparingByValue())
+                .forEachOrdered(job -> acknowledged.add(job.getKey()));
     }
 
     public JobDirectory directory(JobId id) {
@@ -62,22 +71,45 @@ public final class JobStore {
         return all;
     }
 
-    /** Removes the oldest acknowledged steps beyond the limit, and what an earlier removal has left. */
+    /** Records that the coordinator has committed a step's result, after which the step may be pruned. */
+    public void acknowledge(JobId id) throws IOException {
+        directory(id).ack();
+        acknowledged.remove(id);
+        acknowledged.add(id);
+    }
+
+    /** Removes the oldest acknowledged steps beyond the limit. */
     public void prune() throws IOException {
-        List<JobDirectory> acked = new ArrayList<>(
-                all().values().stream().filter(JobDirectory::isAcked).toList());
-        acked.sort(Comparator.comparing(JobStore::ackedAt));
-        for (JobDirectory old : acked.subList(0, Math.max(0, acked.size() - limit))) {
-            Path doomed = root.resolve(DOOMED + name(old.path().resolveSibling("")) + "-" + name(old.path()));
-            FileTrees.delete(doomed);
-            Files.move(old.path(), doomed, StandardCopyOption.ATOMIC_MOVE);
+        while (acknowledged.size() > limit) {
+            JobId oldest = acknowledged.iterator().next();
+            JobDirectory job = directory(oldest);
+            // An operator may have removed the directory, and the step may be running again.
+            if (job.isAcked()) {
+                Path rollout = job.path().resolveSibling("");
+                Path doomed = root.resolve(DOOMED + name(rollout) + "-" + name(job.path()));
+                FileTrees.delete(doomed);
+                Files.move(job.path(), doomed, StandardCopyOption.ATOMIC_MOVE);
+                FileTrees.delete(doomed);
+                deleteIfEmpty(rollout);
+            }
+            acknowledged.remove(oldest);
         }
+    }
+
+    /** Removes what an interrupted {@link #prune} has left. */
+    public void sweep() throws IOException {
         for (Path entry : entries(root)) {
             if (name(entry).startsWith(DOOMED)) {
                 FileTrees.delete(entry);
-            } else if (entries(entry).isEmpty()) {
-                Files.deleteIfExists(entry);
+            } else {
+                deleteIfEmpty(entry);
             }
+        }
+    }
+
+    private static void deleteIfEmpty(Path rollout) throws IOException {
+        if (entries(rollout).isEmpty()) {
+            Files.deleteIfExists(rollout);
         }
     }
 
