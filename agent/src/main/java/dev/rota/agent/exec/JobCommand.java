@@ -144,7 +144,7 @@ public final class JobCommand {
         return writtenCode().orElse(-1);
     }
 
-    /** The slot is renamed to {@code rc}, so only reading it first cannot miss both. */
+    /** The slot may be renamed to {@code rc}, so only reading it first cannot miss both. */
     private OptionalInt writtenCode() throws IOException {
         OptionalInt slot = code("rc.slot");
         OptionalInt published = code("rc");

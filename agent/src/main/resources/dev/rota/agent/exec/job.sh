@@ -24,6 +24,11 @@ echo "$$ $started $boot" 2> /dev/null > pid || exit 0
 set +C
 end=$(printf '\036rota-end %s %s\036' "$$" "$started")
 
+# Renaming works on a full disk, but costs a process.
+publish() {
+  read -r code < rc.slot && [ -n "$code" ] && { echo "$code" 2> /dev/null > rc || mv -f rc.slot rc; }
+}
+
 # Copies what comes in as it comes: the first part to out, then in turns to out.tail. Never ends before its input does, because
 # the command, or a daemon it has left behind, would be killed by the broken pipe.
 keep() {
@@ -40,7 +45,7 @@ keep() {
     esac
     if [ -e ended ]; then
       if grep -qF "$end" "$file"; then
-        mv -f rc.slot rc
+        publish
         exec cat > /dev/null
       fi
       continue
@@ -61,7 +66,7 @@ keep() {
       size=0
     fi
   done
-  read -r code < rc.slot && [ -n "$code" ] && mv -f rc.slot rc
+  publish
 }
 
 trap : HUP INT TERM

@@ -93,16 +93,15 @@ public final class StepFile {
         } catch (NoSuchFileException e) {
             return newest;
         }
-        ByteBuffer bytes = ByteBuffer.wrap(all);
-        if (isUnfinished(all)) {
-            return newest;
-        }
-        if (!Arrays.equals(all, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
+        if (!Arrays.equals(Arrays.copyOf(all, MAGIC.length), MAGIC)) {
+            if (isUnfinished(all)) {
+                return newest;
+            }
             throw new IOException(
                     path + " was not written by this version of the agent; start the one that wrote it, or"
                             + " move the directory away if the step has ended");
         }
-        bytes.position(MAGIC.length);
+        ByteBuffer bytes = ByteBuffer.wrap(all).position(MAGIC.length);
         while (take(bytes, newest)) {
             end = bytes.position();
         }
