@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateStreams {
     /** Each message holds the whole subject. One for every commit would take more CPU time than a rollout of quick steps. */
-    private static final long COALESCE_MS = 100;
+    private static final long SHORTEST_PAUSE_MS = 100;
+
+    private static final long LONGEST_PAUSE_MS = 1000;
+
+    /** A pause lasts this many times as long as the last message took to build. */
+    private static final int PAUSE_FACTOR = 30;
 
     private final StateReader state;
     private final ReadBarrier reads;
@@ -118,6 +123,7 @@ public final class StateStreams {
         private final CompletableFuture<Void> completion = new CompletableFuture<>();
         private final AtomicBoolean scheduled = new AtomicBoolean();
         private final AtomicBoolean coalescing = new AtomicBoolean();
+        private volatile long pauseMs = SHORTEST_PAUSE_MS;
         private volatile @Nullable String id;
         private volatile @Nullable Throwable failure;
         private final Followed<T> followed;
@@ -138,7 +144,7 @@ public final class StateStreams {
             if (followed.now(state.get(), own).map(followed::ended).orElse(true)) {
                 wake();
             } else if (coalescing.compareAndSet(false, true)) {
-                CompletableFuture.delayedExecutor(COALESCE_MS, TimeUnit.MILLISECONDS, Runnable::run)
+                CompletableFuture.delayedExecutor(pauseMs, TimeUnit.MILLISECONDS, Runnable::run)
                         .execute(() -> {
                             coalescing.set(false);
                             wake();
@@ -169,7 +175,7 @@ public final class StateStreams {
             }
             try {
                 Optional<T> now = followed.now(state.get(), own);
-                if (now.isPresent() && !send.test(now.get())) {
+                if (now.isPresent() && !timedSend(now.get())) {
                     wake();
                 } else if (now.isEmpty() || followed.ended(now.get())) {
                     completion.complete(null);
@@ -177,6 +183,14 @@ public final class StateStreams {
             } catch (RuntimeException e) {
                 completion.completeExceptionally(e);
             }
+        }
+
+        private boolean timedSend(T now) {
+            long start = System.nanoTime();
+            boolean complete = send.test(now);
+            long proportional = TimeUnit.NANOSECONDS.toMillis(PAUSE_FACTOR * (System.nanoTime() - start));
+            pauseMs = Math.max(SHORTEST_PAUSE_MS, Math.min(LONGEST_PAUSE_MS, proportional));
+            return complete;
         }
     }
 }
