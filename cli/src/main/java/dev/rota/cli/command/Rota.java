@@ -118,6 +118,9 @@ public final class Rota {
 
     /** Building every command by reflection takes longer than a request, so a command line that starts with one gets only that. */
     private static List<String> needed(String... arguments) {
+        if (List.of(arguments).equals(List.of("--version"))) {
+            return List.of();
+        }
         String first = arguments.length == 0 ? "" : arguments[0];
         return COMMANDS.contains(first) && !first.equals("help") && !first.equals("completion")
                 ? List.of(first)
