@@ -90,27 +90,26 @@ unpack_tls_library
 for part in agent cli coordinator; do
     rm -f "$tree/${homes/PART/$part}/rota-$part.jsa"
 done
-mkdir -p recipes product/1.0 release
-echo 1.0 > product/1.0/version
-ln -s 1.0 product/current
+mkdir recipes release
 echo 1.1 > release/version
 tar -czf release.tar.gz -C release version
 cat > recipes/idle.yaml << END
 format: 1
 recipe: idle
+parameters: {directory: {about: Where the releases are.}}
 version:
-  detect: {run: [cat, "$work/product/current/version"], capture: '(?<version>[0-9.]+)'}
+  detect: {run: [cat, "\${directory}/current/version"], capture: '(?<version>[0-9.]+)'}
 path: {rule: direct}
-members: {run: [echo, n1], each: '(?<member>\\S+)'}
-installed: "$work/product/current"
+members: {run: [echo, n1, n2], each: '(?<member>\\S+)'}
+installed: "\${directory}/current"
 health: [{run: ["true"]}]
 gate: {stable: 0s, retry: 20s}
 phases:
-  stage: {do: [{fetch: artifact}, {unpack: {from: "\${artifact.file}", to: "$work/product/\${release.version}"}}]}
+  stage: {do: [{fetch: artifact}, {unpack: {from: "\${artifact.file}", to: "\${directory}/\${release.version}"}}]}
   check: {do: [{run: [echo, checked]}]}
   drain: {do: [{run: ["true"]}]}
   stop: {do: [{run: ["true"], until: [{run: ["true"]}]}]}
-  install: {do: [{link: {path: "$work/product/current", to: "$work/product/\${release.version}"}}]}
+  install: {do: [{link: {path: "\${directory}/current", to: "\${directory}/\${release.version}"}}]}
   start: {do: [{run: ["true"]}]}
   verify: {do: [{run: ["true"]}]}
   undrain: {do: [{run: ["true"]}]}
@@ -120,39 +119,57 @@ name: training
 data: "$work/data"
 listen: 127.0.0.1:0
 recipes: "$work/recipes"
-clusters: {idle: {recipe: idle, nodes: [{name: n1}]}}
+clusters: {idle: {recipe: idle, nodes: [{name: n1}, {name: n2}]}}
 END
 
 export ROTA_JAVA_OPTS=-XX:TieredStopAtLevel=1
 "$bin/rota-coordinator" init --data data --name training --address 127.0.0.1 > setup.log 2>&1
 ROTA_JAVA_OPTS=$(recording coordinator.serve) "$bin/rota-coordinator" serve --config coordinator.yaml > coordinator.log 2>&1 &
 coordinator=$!
-"$bin/rota-coordinator" issue agent n1 --data data --out n1 >> setup.log 2>&1
+# The rules for turns and health run only if a node has a peer.
+nodes=(n1 n2)
+for node in "${nodes[@]}"; do
+    "$bin/rota-coordinator" issue agent "$node" --data data --out "$node" >> setup.log 2>&1
+done
 "$bin/rota-coordinator" issue operator training --role admin --data data --out operator >> setup.log 2>&1
 await_line "$coordinator" coordinator.log ' serves on '
 ROTA_COORDINATOR=$(sed -n 's/.* serves on //p' coordinator.log)
 export ROTA_COORDINATOR ROTA_IDENTITY=$work/operator
 
-cat > agent.yaml << END
-node: n1
+agents=()
+for node in "${nodes[@]}"; do
+    mkdir -p "$node/product/1.0"
+    echo 1.0 > "$node/product/1.0/version"
+    ln -s 1.0 "$node/product/current"
+    cat > "$node/agent.yaml" << END
+node: $node
 coordinators: ["$ROTA_COORDINATOR"]
-data: "$work/agent"
-tls: {ca: "$work/n1/ca.pem", cert: "$work/n1/cert.pem", key: "$work/n1/key.pem"}
+data: "$work/$node/data"
+tls: {ca: "$work/$node/ca.pem", cert: "$work/$node/cert.pem", key: "$work/$node/key.pem"}
 recipe: idle
 recipes: "$work/recipes"
+parameters: {directory: "$work/$node/product"}
 END
-ROTA_JAVA_OPTS=$(recording agent.run) "$bin/rota-agent" run --config "$work/agent.yaml" > agent.log 2>&1 &
-agent=$!
+    ROTA_JAVA_OPTS=$(recording "agent.$node") "$bin/rota-agent" run --config "$work/$node/agent.yaml" > "$node.log" 2>&1 &
+    agents+=($!)
+done
 rota releases add idle 1.1 --file release.tar.gz
-await_line "$agent" agent.log 'connected to .*, term'
+for i in "${!nodes[@]}"; do
+    await_line "${agents[i]}" "${nodes[i]}.log" 'connected to .*, term'
+done
 rota plan idle --to 1.1
-rota apply "$(sed -n 's/.*rota apply \([0-9a-f]*\).*/\1/p' cli.log | tail -n 1)" --wait
+plan=$(sed -n 's/.*rota apply \([0-9a-f]*\).*/\1/p' cli.log | tail -n 1)
+rota upgrade idle --to 1.1 --yes
 rota status
 # Only to load the command: it is refused, because the cluster runs this version.
-rota upgrade idle --to 1.1 --yes || true
+rota apply "$plan" || true
 rota nodes idle --output json
-kill "$agent" "$coordinator"
-wait "$agent" || [ $? = 143 ]
+rota recipes list
+rota --help
+kill "${agents[@]}" "$coordinator"
+for agent in "${agents[@]}"; do
+    wait "$agent" || [ $? = 143 ]
+done
 wait "$coordinator" || [ $? = 143 ]
 
 dump coordinator rota-coordinator &
