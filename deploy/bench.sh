@@ -6,7 +6,7 @@
 #   `rota status` against `java -version`, an agent's memory, and the first no-op rollout of 10 real agents against Ansible, which must be
 #   installed; takes about a minute and exits with 3 if a target is missed. --package measures an unpacked package instead of deploy/bin.
 #   "steps" is another name for it.
-# deploy/bench.sh [commits|notes|windows|agents|scale|console|failover|ejabberd|census|certificate|all] [DIRECTORY]
+# deploy/bench.sh [commits|notes|windows|agents|scale|console|reads|failover|ejabberd|census|certificate|all] [DIRECTORY]
 #   commits    commits to the journal, compared with plain synced writes
 #   notes      reading release notes, compared with plain decoding
 #   windows    computing when maintenance windows open, compared with plain time conversion
@@ -17,6 +17,7 @@
 #   console    loads the console's pages with 1,000 simulated nodes in Chromium, compared with the same bytes served statically, and times
 #              rollouts with no browser, a watching one and stalled ones; takes about four minutes.
 #              BENCH_JAVA_OPTS=-Dbench.console.screenshots=DIR saves a picture of each page
+#   reads      the commands and console pages that change no node, with 10 simulated nodes and with 800; needs curl, and takes about three minutes
 #   failover   how long three coordinators take to elect a new leader
 #   ejabberd   the duration and overhead of a soft upgrade, and the downtime of a full stop behind haproxy against a bare upgrade of one node; needs root and takes about
 #              twenty minutes. ROTA_EJABBERD_RELEASES may name a directory with the packages of the real 23.04
@@ -57,7 +58,7 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
-  targets | idle | backup | reuse | outage | copy | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
+  targets | idle | backup | reuse | outage | copy | commits | notes | windows | agents | steps | scale | console | reads | failover | ejabberd | census | certificate | all)
     which=$1
     shift
     ;;

@@ -18,6 +18,7 @@ public final class Bench {
             new Agents(),
             new Scale(),
             new Console(),
+            new Reads(),
             new Failover(),
             new EjabberdUpgrades(),
             new CensusCost(),

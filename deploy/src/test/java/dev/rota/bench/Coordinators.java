@@ -105,6 +105,13 @@ final class Coordinators {
         return new Operator(address, operator, ca());
     }
 
+    /** Writes that operator's identity for the command line, and returns its directory. */
+    Path writeIdentity() throws IOException {
+        Path identity = directory.resolve("operator");
+        operator.writeTo(identity);
+        return identity;
+    }
+
     /** The process id of the first coordinator. */
     long pid() {
         return ground.processes()

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /** One cluster of simulated nodes at version 1.0, whose agents are connected to a new coordinator process. */
@@ -48,33 +49,59 @@ final class LargeCluster implements AutoCloseable {
             """;
 
     private final Coordinators coordinator;
+    private final String address;
     private final SimulatedCluster nodes;
     private final Fleet fleet;
     private final Operator operator;
 
     /** {@code more} is added to the coordinator's configuration. */
     LargeCluster(Ground parent, int size, Map<String, Object> more) throws IOException, InterruptedException {
+        this(parent, size, 0, more);
+    }
+
+    /** The same beside {@code singles} clusters of one node. */
+    LargeCluster(Ground parent, int size, int singles, Map<String, Object> more)
+            throws IOException, InterruptedException {
         Path directory = Files.createDirectories(parent.directory().resolve("nodes-" + size));
         Path recipes = Files.createDirectories(directory.resolve("recipes"));
         Files.writeString(recipes.resolve(PRODUCT + ".yaml"), RECIPE);
         List<String> names = IntStream.rangeClosed(1, size)
                 .mapToObj(i -> String.format(Locale.ROOT, "node-%04d", i))
                 .toList();
-        List<Map<String, String>> inventory =
-                names.stream().map(n -> Map.of("name", n)).toList();
+        String digest = Digest.sha256(RECIPE.getBytes(StandardCharsets.UTF_8));
+        nodes = new SimulatedCluster(names, digest, "1.0");
+        Map<String, Object> clusters = new HashMap<>(Map.of(NAME, inventory(names)));
+        Map<String, SimulatedCluster> byNode = new TreeMap<>();
+        names.forEach(name -> byNode.put(name, nodes));
+        for (int i = 1; i <= singles; i++) {
+            String node = "server-" + i;
+            clusters.put("single-" + i, inventory(List.of(node)));
+            byNode.put(node, new SimulatedCluster(List.of(node), digest, "1.0"));
+        }
         Map<String, Object> settings = new HashMap<>(more);
         settings.put("recipes", recipes.toString());
-        settings.put("clusters", Map.of(NAME, Map.of("recipe", PRODUCT, "nodes", inventory)));
+        settings.put("clusters", clusters);
         coordinator = new Coordinators(new Ground(parent.repository(), directory, parent.processes()), 1, settings);
-        String address = coordinator.start();
-        nodes = new SimulatedCluster(names, Digest.sha256(RECIPE.getBytes(StandardCharsets.UTF_8)), "1.0");
-        fleet = new Fleet(address, Identities.issue(coordinator.authority(), coordinator.ca(), names), 1, nodes::node);
+        address = coordinator.start();
+        fleet = new Fleet(
+                address,
+                Identities.issue(coordinator.authority(), coordinator.ca(), List.copyOf(byNode.keySet())),
+                1,
+                name -> byNode.getOrDefault(name, nodes).node(name));
         operator = coordinator.operator(address);
         fleet.start();
-        if (fleet.awaitConnected(CONNECT_TIMEOUT) < size) {
+        if (fleet.awaitConnected(CONNECT_TIMEOUT) < byNode.size()) {
             close();
             throw new IOException("not all agents are connected, see " + parent.directory() + "/log");
         }
+    }
+
+    private static Map<String, Object> inventory(List<String> names) {
+        return Map.of(
+                "recipe",
+                PRODUCT,
+                "nodes",
+                names.stream().map(n -> Map.of("name", n)).toList());
     }
 
     /** The request for an upgrade of the cluster. */
@@ -87,6 +114,10 @@ final class LargeCluster implements AutoCloseable {
 
     Coordinators coordinator() {
         return coordinator;
+    }
+
+    String address() {
+        return address;
     }
 
     SimulatedCluster nodes() {

@@ -7,6 +7,7 @@ import dev.rota.agent.link.SilenceTimeout;
 import dev.rota.agent.link.TlsChannels;
 import dev.rota.wire.agent.v1.AgentLinkGrpc;
 import dev.rota.wire.agent.v1.AgentMessage;
+import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
 import dev.rota.wire.agent.v1.Heartbeat;
 import dev.rota.wire.agent.v1.Hello;
@@ -153,6 +154,11 @@ final class SimulatedAgent {
                 case RUN_STEP ->
                     send(AgentMessage.newBuilder()
                             .setResult(node.run(message.getRunStep()))
+                            .build());
+                case LIST_BACKUPS ->
+                    send(AgentMessage.newBuilder()
+                            .setBackups(BackupList.newBuilder()
+                                    .setRequestId(message.getListBackups().getRequestId()))
                             .build());
                 default -> {}
             }
