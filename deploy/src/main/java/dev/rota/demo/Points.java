@@ -141,6 +141,9 @@ public final class Points {
             } else if (named && name.group(1).equals(indent)) {
                 at.ifPresent(ended -> lines.add(action(ended, END)));
                 at = Optional.of(new Place(name.group(2), indent));
+            } else if (line.equals(indent + "  undo:")) {
+                at.ifPresent(ended -> lines.add(action(ended, END)));
+                at = Optional.empty();
             }
             lines.add(line);
             if (at.isPresent() && line.equals(indent + "  do:")) {

@@ -17,7 +17,7 @@ class PointsTest {
     private static final Path REPOSITORY = Path.of("..").toAbsolutePath().normalize();
 
     @ParameterizedTest
-    @CsvSource({"sample, ${root}", "ejabberd, ${erlang_node}"})
+    @CsvSource({"sample, ${root}", "ejabberd, ${erlang_node}", "nextcloud, ${node.name}"})
     void everyPhaseOfTheTurnBeginsAndEndsWithAPoint(String product, String place, @TempDir Path directory)
             throws IOException {
         Points points = new Points(REPOSITORY, directory, product, place, text -> text);

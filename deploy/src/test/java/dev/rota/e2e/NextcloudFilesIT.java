@@ -140,7 +140,7 @@ class NextcloudFilesIT {
     void nothingStaleStaysEvenAfterAnInterruption(boolean back, String title, int version)
             throws IOException, InterruptedException {
         releases(".user.ini", "a=1", "a=1");
-        commands.program("cp", List.of("sh", "-c", "[ \"$2\" != core ] && exec /bin/cp \"$@\"", "cp"));
+        commands.program("cp", List.of("sh", "-c", "[ \"$2\" != ./core ] && exec /bin/cp \"$@\"", "cp"));
         assertThat(commands.run(command(Phase.INSTALL, false, INSTALL)).exit()).isOne();
         shell("rm bin/cp");
         run(Phase.INSTALL, back, title);

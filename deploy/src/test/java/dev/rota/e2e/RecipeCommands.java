@@ -131,7 +131,8 @@ final class RecipeCommands {
 
     private List<String> words(Recipe loaded, Work.Run work, Map<String, String> given) throws IOException {
         Map<String, String> values = new TreeMap<>(given);
-        Map.of("hop.id", "r-1.1.back", "node.name", "n1").forEach(values::putIfAbsent);
+        Map.of("hop.id", "r-1.1.back", "node.name", "n1", Values.REPLACED_DIR, "")
+                .forEach(values::putIfAbsent);
         values.putIfAbsent(
                 Values.STATE_DIR,
                 Files.createDirectories(directory.resolve("state")).toString());

@@ -84,7 +84,7 @@ parameters:
   database_service: {default: "", about: "Under Compose: the service whose client programs dump the database; empty for those of the host."}
   # Optional.
   compose: {default: "", about: "The Compose service, as PROJECT/SERVICE."}
-  skip: {default: "", about: "Under Compose: paths in the container that are not backed up or restored, separated by spaces."}
+  skip: {default: "", about: "Absolute paths that are not backed up or restored, separated by spaces; under Compose, paths in the container."}
   restore_shared: {default: "", about: "Under Compose: paths in the container whose mounts are restored although other containers can write to them."}
   root: {default: /opt/mattermost, about: The installation directory.}
   user: {default: mattermost, about: Owner of the installation.}
@@ -122,11 +122,15 @@ environment:
   ROTA_UNIT: "${unit}"
   ROTA_PACKAGE: "${package}"
   ROTA_RELEASES: "${releases}"
+  ROTA_SKIP: "${skip}"
+  ROTA_SKIP_LIB: "${script.skip-lib}"
+  ROTA_SKIP_LIST: "${state.dir}/.rota-skip"
   ROTA_COMMON: "${script.common}"
   ROTA_CAPABILITY: "${script.capability}"
   ROTA_SETTING_AWK: "${script.setting-awk}"
   ROTA_DATA_SOURCE_AWK: "${script.data-source-awk}"
   ROTA_REPLACE_LIB: "${script.replace-lib}"
+  ROTA_RESTORE_LIB: "${script.restore-lib}"
   ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
   ROTA_TABLES_LIB: "${script.tables}"
@@ -134,8 +138,8 @@ environment:
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
 discover: {run: [sh, "${script.layout}", discover, "${script.container}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey:
-  run: [sh, -c, 'sh "$@"; shift 6; if [ -n "$ROTA_COMPOSE_SERVICE" ]; then exec sh "$0" survey; else exec sh "$@"; fi', "${script.container}",
-        "${script.inventory}", "${database}", "${database_name}", "${database_password}", "${data}", "${skip}",
+  run: [sh, -c, 'sh "$@"; shift 5; if [ -n "$ROTA_COMPOSE_SERVICE" ]; then exec sh "$0" survey; else exec sh "$@"; fi', "${script.container}",
+        "${script.inventory}", "${database}", "${database_name}", "${database_password}", "${data}",
         "${script.installation}", survey, Mattermost, "${root}", bin, '(^|/)mattermost$', /mattermost/bin/mattermost]
   each: '^(?<name>\w+)=(?<value>.*)$'
 health:
@@ -207,11 +211,6 @@ phases:
         run: [sh, -c, 'echo "error: the nodes share their uploads: set the parameter skip to /mattermost/data on all of them"; exit 1']
       - when: {compose: .+}
         compose: {do: check}
-      - title: there is room for the volumes' backup
-        when: {compose: .+}
-        wait: true
-        until: [{backup_fits: ["${state.dir}/compose/volumes/*"]}]
-        within: 1s
       - title: the parameters are valid
         run: [sh, "${script.layout}", switches, "enterprise=${enterprise}", "cluster=${cluster}", "privileged_port=${privileged_port}", "check_database=${check_database}"]
       - title: the running release and the free space are as expected
@@ -220,11 +219,6 @@ phases:
           - {version: "${release.previous}"}
           - {free: "${root}", at_least: 1GB}
         within: 30s
-      - title: there is room for the backup
-        when: {compose: ""}
-        wait: true
-        until: [{backup_fits: ["${root}/config", "${root}/plugins", "${data}"]}]
-        within: 1s
       # A rollback to a release outside the catalogue has no phase stage.
       - when: {package: .+, artifact.file: ""}
         package: {do: stage, name: "${package}", to: "${root}.rota/staged"}
@@ -256,6 +250,9 @@ phases:
       - title: no other role's object prevents the restore
         when: {hop.restore: .+}
         run: [sh, "${script.database}", restorable, "${database}", "${database_name}", "${database_password}"]
+      - title: there is space to keep the current database
+        when: {hop.restore: .+, check_database: "(?i)(?!(no|false|off)$).*"}
+        run: [sh, "${script.database}", space, "${database}", "${database_name}", "${database_password}", "${backup.dir}"]
       - title: the database is the server's, and can be migrated and restored
         when: {check_database: "(?i)(?!(no|false|off)$).*"}
         run: [sh, "${script.preflight}", "${database}", "${database_name}", "${database_password}", "${url}", "${release.version}", "${release.previous}"]
@@ -278,9 +275,21 @@ phases:
         until: [{run: ["${proxy}", serves, "${node.name}"]}]
         every: 500ms
         within: 30s
+      - title: copy the release before the stop
+        when: {compose: "", package: ""}
+        run: [sh, "${script.install}", "${root}", "${releases}", "${release.previous}", "${release.version}", "${extra}", "${user}", "${privileged_port}", prepare]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
+      - title: list the paths to skip
+        when: {compose: ""}
+        run: [sh, -c, '. "$ROTA_SKIP_LIB" && write_skip_list "$@"', skip, "${root}/config", "${root}/plugins", "${data}"]
       - title: archive files before the stop
+        when: {compose: ""}
+        archive: {paths: ["${root}/plugins", "${data}", "${state.dir}/.rota-skip"], to: "${backup.precopy}"}
+      - title: archive volumes before the stop
         when: {compose: .+}
         archive: {paths: ["${state.dir}/compose/volumes/*"], to: "${backup.precopy}"}
+    undo:
+      - remove: {paths: ["${backup.precopy}", "${root}.rota/prepared"]}
   announce:
     within: 1m
     do:
@@ -297,9 +306,12 @@ phases:
     do:
       - title: dump the database
         run: [sh, "${script.database}", dump, "${database}", "${database_name}", "${database_password}", "${root}.rota/dump"]
+      - title: list the paths to skip
+        when: {compose: ""}
+        run: [sh, -c, '. "$ROTA_SKIP_LIB" && write_skip_list "$@"', skip, "${root}/config", "${root}/plugins", "${data}"]
       - title: archive database, configuration, plugins and files
         when: {compose: ""}
-        archive: {paths: ["${root}.rota/dump", "${root}/config", "${root}/plugins", "${data}"], to: "${backup.dir}/mattermost.tar.zst"}
+        archive: {paths: ["${root}.rota/dump", "${root}/config", "${root}/plugins", "${data}", "${state.dir}/.rota-skip"], to: "${backup.dir}/mattermost.tar.zst"}
       - when: {compose: .+}
         compose: {do: volumes}
       - title: archive database and volumes
@@ -413,9 +425,10 @@ phases:
         package: {do: clean, name: "${package}", keep: 2}
       - when: {compose: .+}
         compose: {do: clean}
-      - when: {compose: .+}
-        remove: {paths: ["${backup.precopy}"]}
-      - remove: {paths: ["${root}.rota/staged"]}
+      - remove: {paths: ["${root}.rota/staged", "${root}.rota/prepared"]}
+      - title: remove the restore markers
+        when: {hop.restore: .+}
+        run: [sh, "${script.database}", forget, "${database}", "${database_name}", "${database_password}"]
 rollback:
   # Only after a full stop, while no node runs.
   restore:
@@ -423,12 +436,20 @@ rollback:
     do:
       - remove: {paths: ["${root}.rota/restored"]} # left by an earlier attempt
       - title: unpack the backup
-        restore: {from: "${backup.dir}/mattermost.tar.zst", to: "${root}.rota/restored"}
+        when: {compose: ""}
+        restore: {from: "${backup.dir}/mattermost.tar.zst", to: "${root}.rota/restored", against: ["${root}/plugins", "${data}"]}
+      - title: unpack the backup of the volumes
+        when: {compose: .+}
+        restore: {from: "${backup.dir}/mattermost.tar.zst", to: "${root}.rota/restored", against: ["${state.dir}/compose/volumes/*"]}
       - title: restore configuration, plugins and files
         when: {compose: ""}
         run: [sh, "${script.files}", "${root}.rota/restored", "${root}", "${data}", "${database_password}"]
       - when: {compose: .+}
         compose: {do: restore, from: "${root}.rota/restored"}
+      # The files have been moved to replaced.dir too, so no second backup is needed.
+      - title: keep the current database, once for all nodes
+        run: [sh, "${script.database}", keep, "${database}", "${database_name}", "${database_password}", "${hop.id}", "${node.name}"]
+        env: {ROTA_REPLACED_DIR: "${replaced.dir}"}
       - title: restore the database, once for all nodes
         run: [sh, "${script.database}", restore, "${database}", "${database_name}", "${database_password}", "${root}.rota/restored/dump", "${hop.id}", "${script.claim}"]
       - remove: {paths: ["${root}.rota/restored"]}
@@ -601,6 +622,8 @@ modules:
           env: {TOKEN: "${token}"}
 scripts:
   replace-lib: {file: lib/replace.sh}
+  restore-lib: {file: lib/restore.sh}
+  skip-lib: {file: lib/skip.sh}
   account: {file: mattermost/account.sh}
   common: {file: mattermost/common.sh}
   container: {file: mattermost/container.sh}

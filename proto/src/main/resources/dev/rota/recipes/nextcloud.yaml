@@ -63,7 +63,7 @@ parameters:
   compose: {default: "", about: "The Compose service, as PROJECT/SERVICE; empty for an installation on the host."}
   config: {default: "${root}/config", about: "Under Compose: where the directory config is on the host."}
   database_service: {default: "", about: "Under Compose: the service whose client programs dump the database; empty for those of the host."}
-  skip: {default: "", about: "Under Compose: paths in the container that are not backed up or restored, separated by spaces."}
+  skip: {default: "", about: "Absolute paths that are not backed up or restored, separated by spaces; under Compose, paths in the container."}
   restore_shared: {default: "", about: "Under Compose: paths in the container whose mounts are restored although other containers can write to them."}
   keep_apps: {default: "", about: "Third-party apps that stay enabled during an upgrade, separated by spaces, such as an authentication app."}
   test_authorization: {secret: true, default: "", about: "Authorization header of an account with which the smoke test logs in, preferably 'Bearer APP-PASSWORD'."}
@@ -87,6 +87,9 @@ environment:
   ROTA_HOST: "${host}"
   ROTA_LOG: "${log}"
   ROTA_SKIP: "${skip}"
+  ROTA_SKIP_LIB: "${script.skip-lib}"
+  ROTA_SKIP_LIST: "${state.dir}/.rota-skip"
+  ROTA_PROCESSES: "${script.processes}"
   ROTA_PREFIX: "${script.prefix}"
   ROTA_REPLACE_LIB: "${script.replace-lib}"
   ROTA_CENSUS_LIB: "${script.census-lib}"
@@ -167,22 +170,12 @@ phases:
         run: [sh, -c, 'echo "error: under Compose, Nextcloud can have only one app server"; exit 1']
       - when: {compose: .+}
         compose: {do: check}
-      - title: there is room for the volumes' backup
-        when: {compose: .+}
-        wait: true
-        until: [{backup_fits: ["${state.dir}/compose/volumes/*"]}]
-        within: 1s
       - title: the expected release runs, and there is enough disk space
         wait: true
         until:
           - {version: "${release.previous}"}
           - {free: "${root}", at_least: 1GB}
         within: 30s
-      - title: there is room for the backup
-        when: {compose: ""}
-        wait: true
-        until: [{backup_fits: ["${root}/config", "${root}/themes", "${root}/apps", "${data}"]}]
-        within: 1s
       - title: occ runs as the owner of the configuration
         when: {compose: ""}
         run:
@@ -197,9 +190,7 @@ phases:
         run: [sh, "${script.web}", check, "${web}"]
       # They keep the old code, and write to the database in maintenance mode too.
       - title: no permanent occ worker runs (stop the workers' units until the rollout has ended)
-        wait: true
-        until: [{process: {command: 'occ\s.*(taskprocessing|background-job):worker', runs: false}}]
-        within: 1s
+        run: [sh, "${script.processes}", "${root}", workers]
       # Maintenance mode that was on before stays on after the upgrade. It may be on before a rollback.
       - title: maintenance mode is off, and no upgrade is pending
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.state}"]
@@ -249,6 +240,9 @@ phases:
       - title: the database can be restored
         when: {hop.restore: .+}
         run: [sh, "${script.backups}", restorable, "${database}", "${database_name}", "${database_password}"]
+      - title: there is space to keep the current database
+        when: {hop.restore: .+}
+        run: [sh, "${script.backups}", space, "${database}", "${database_name}", "${database_password}", "${backup.dir}"]
       - title: the new release supports the database server
         run: [sh, "${script.backups}", supported, "${database}", "${database_name}", "${database_password}", "${release.version}"]
         unless: [{run: ["${php}", -r, 'exit((int) ((int) $argv[1] > (int) $argv[2]));', --, "${release.version}", "${release.previous}"]}]
@@ -281,9 +275,24 @@ phases:
         when: {compose: ""}
         run: [sh, "${script.backups}", check, "", "", "", "${reloads}/restored", "", "", "", "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
         unless: [{run: [test, -z, "${hop.backup}"]}]
+      - title: copy the release before the stop
+        when: {compose: ""}
+        run: [sh, "${script.prepare}", copy, "${state.dir}", "${root}", "${releases}/${release.version}/nextcloud", "${reloads}", "${data}", "${root}/config"]
+        unless: [{run: [test, "${release.previous}", "=", "${release.version}"]}]
+      - title: list the paths to skip
+        when: {compose: ""}
+        run: [sh, -c, '. "$ROTA_SKIP_LIB" && write_skip_list "$@"', skip, "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
       - title: archive files before the stop
+        when: {compose: ""}
+        archive: {paths: ["${root}/apps", "${data}", "${state.dir}/.rota-skip"], to: "${backup.precopy}"}
+      - title: archive volumes before the stop
         when: {compose: .+}
         archive: {paths: ["${state.dir}/compose/volumes/*"], to: "${backup.precopy}"}
+    undo:
+      - remove: {paths: ["${backup.precopy}"]}
+      - title: delete the replaced release
+        when: {compose: ""}
+        run: [sh, "${script.prepare}", discard, "${state.dir}"]
   backup:
     stopped: true                       # in a full stop; a rollback then loses nothing from before the upgrade
     within: 12h
@@ -297,9 +306,12 @@ phases:
       - title: save .htaccess and .user.ini
         when: {compose: ""}
         run: ["${php}", "${script.web-config}", backup, "${root}", "${dump}"]
+      - title: list the paths to skip
+        when: {compose: ""}
+        run: [sh, -c, '. "$ROTA_SKIP_LIB" && write_skip_list "$@"', skip, "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
       - title: archive database, configuration, themes and files
         when: {compose: ""}
-        archive: {paths: ["${dump}", "${root}/config", "${root}/themes", "${root}/apps", "${data}"], to: "${backup.dir}/nextcloud.tar.zst"}
+        archive: {paths: ["${dump}", "${root}/config", "${root}/themes", "${root}/apps", "${data}", "${state.dir}/.rota-skip"], to: "${backup.dir}/nextcloud.tar.zst"}
       - when: {compose: .+}
         compose: {do: volumes}
       - title: archive database and volumes
@@ -326,7 +338,7 @@ phases:
     do:
       - title: background jobs have ended
         wait: true
-        until: [{process: {command: 'cron\.php|occ\s.*(taskprocessing|background-job):worker', runs: false}}]
+        until: [{run: [sh, "${script.processes}", "${root}", jobs]}]
         every: 1s
         within: 20m
       - when: {compose: .+}
@@ -458,8 +470,9 @@ phases:
       - remove: {paths: ["${releases}", "${state.dir}/entrypoint"], keep: 2}
       - when: {compose: .+}
         compose: {do: clean}
-      - when: {compose: .+}
-        remove: {paths: ["${backup.precopy}"]}
+      - title: delete the replaced release
+        when: {compose: ""}
+        run: [sh, "${script.prepare}", discard, "${state.dir}"]
       - title: remove the restore markers
         run: [sh, "${script.backups}", forget, "${database}", "${database_name}", "${database_password}", "", "", "", "", "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
 rollback:
@@ -482,7 +495,11 @@ rollback:
     within: 12h
     do:
       - remove: {paths: ["${reloads}/restored"]} # left by an earlier attempt
-      - restore: {from: "${backup.dir}/nextcloud.tar.zst", to: "${reloads}/restored"}
+      - when: {compose: ""}
+        restore: {from: "${backup.dir}/nextcloud.tar.zst", to: "${reloads}/restored", against: ["${root}/apps", "${data}"]}
+      - when: {compose: .+}
+        restore: {from: "${backup.dir}/nextcloud.tar.zst", to: "${reloads}/restored", against: ["${state.dir}/compose/volumes/*"]}
+      # The database is dumped to replaced.dir, and the files are moved there, so no second backup is needed.
       - title: restore database, configuration, themes and files
         when: {compose: ""}
         run:
@@ -500,9 +517,11 @@ rollback:
           - "${root}/themes"
           - "${root}/apps"
           - "${data}"
+        env: {ROTA_REPLACED_DIR: "${replaced.dir}"}
       - title: restore the database
         when: {compose: .+}
         run: [sh, "${script.backups}", restore, "${database}", "${database_name}", "${database_password}", "${reloads}/restored", "${dump}", "${hop.id}", "${node.name}"]
+        env: {ROTA_REPLACED_DIR: "${replaced.dir}"}
       - title: restore the volumes, which include the code
         when: {compose: .+}
         compose: {do: restore, from: "${reloads}/restored"}
@@ -675,7 +694,10 @@ scripts:
       [ ! -e "$file" ] || "$1" -l "$file" >/dev/null 2>&1 || { echo "error: '$1 -l $file' fails"; exit 1; }
     done
   replace-lib: {file: lib/replace.sh}
+  skip-lib: {file: lib/skip.sh}
+  prepare: {file: nextcloud/prepare.sh}
   install: {file: nextcloud/install.sh}
+  processes: {file: nextcloud/processes.sh}
   occ: {file: nextcloud/occ.sh}
   state: {file: nextcloud/state.sh}
   follow: {file: nextcloud/follow.sh}

@@ -105,7 +105,7 @@ parameters:
   releases: {default: "/var/lib/rota-seafile/releases", about: Where releases are unpacked before they are installed.}
   compose: {default: "", about: "The Compose service, as PROJECT/SERVICE."}
   database_service: {default: "", about: "Under Compose: the service whose client programs dump the databases; empty for those of the host."}
-  skip: {default: "", about: "Under Compose: paths in the container that are not backed up or restored, separated by spaces."}
+  skip: {default: "", about: "Absolute paths that are not backed up or restored, separated by spaces; under Compose, paths in the container."}
   restore_shared: {default: "", about: "Under Compose: paths in the container whose mounts are restored although other containers can write to them."}
   work: {default: "${top}", about: "Where the directory rota is made, for dumps and unpacked backups."}
   test_token: {secret: true, default: "", about: "API token of an account whose libraries the smoke test lists."}
@@ -125,9 +125,9 @@ discover:
   each: '^(?<name>\w+)=(?<value>.*)$'
 survey:
   run: [sh, -c, 'case $1 in seafile-server) echo edition=community ;; seafile-pro-server) echo edition=pro ;; esac; shift;
-          sh "$@"; shift 9;
+          sh "$@"; shift 8;
           if [ -n "$ROTA_COMPOSE_SERVICE" ]; then exec sh "$0" survey; else echo runs_in=host; exec sh "$@"; fi', "${script.container}", "${package}",
-        "${script.inventory}", "${client}", "${dump_options}", "${databases}", "${top}", "${conf}", "${libraries}", "${skip}", "${search_index}",
+        "${script.inventory}", "${client}", "${dump_options}", "${databases}", "${top}", "${conf}", "${libraries}", "${search_index}",
         "${script.installation}", survey, Seafile, "${top}", seafile-server-latest/seafile.sh, "seaf-[s]erver", /scripts/enterpoint.sh]
   each: '^(?<name>\w+)=(?<value>.*)$'
 user: "${user}"
@@ -139,6 +139,9 @@ environment:
   ROTA_DATABASE_SERVICE: "${database_service}"
   ROTA_RELEASES: "${releases}"
   ROTA_HOST: "${host}"
+  ROTA_SKIP: "${skip}"
+  ROTA_SKIP_LIB: "${script.skip-lib}"
+  ROTA_SKIP_LIST: "${state.dir}/.rota-skip"
   ROTA_REPLACE_LIB: "${script.replace-lib}"
   ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
@@ -215,11 +218,6 @@ phases:
         run: [sh, -c, 'echo "error: under Compose, Seafile can have only one node"; exit 1']
       - when: {compose: .+}
         compose: {do: check}
-      - title: there is room for the volumes' backup
-        when: {compose: .+}
-        wait: true
-        until: [{backup_fits: ["${state.dir}/compose/volumes/*"]}]
-        within: 1s
       - title: the service has the variables that the release needs
         when: {compose: .+}
         run: [sh, "${script.container}", check, "${conf}", "${release.previous}", "${release.version}"]
@@ -233,12 +231,6 @@ phases:
           - {version: "${release.previous}"}
           - {free: "${top}", at_least: 1GB}
         within: 30s
-      - title: there is room for the backup
-        when: {compose: ""}
-        wait: true
-        until: [{backup_fits: ["${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]}]
-        unless: [{run: [test, "${hop.mode} ${hop.migrations}", "=", soft minor-upgrade.sh]}]
-        within: 1s
       - title: the backup can be restored
         when: {compose: ""}
         run: [sh, "${script.backups}", check, "", "", "", "${work}/rota/restored", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
@@ -272,24 +264,48 @@ phases:
           - "${client}"
           - "${dump_options}"
           - "${databases}"
+      - title: copy the package before the stop
+        when: {compose: ""}
+        copy: {from: "${releases}/${release.version}/${package}-${release.version}", to: "${top}/.rota-prepared"}
+        unless: [{run: [sh, -c, 'printf "%s\n" "$0" "$1" | sort -C -V', "${release.version}", "${release.previous}"]}]
+      - title: record which artifact the copy came from
+        when: {compose: ""}
+        copy: {from: "${releases}/${release.version}/.rota-artifact", to: "${top}/.rota-prepared/.rota-artifact"}
+        unless: [{run: [sh, -c, 'printf "%s\n" "$0" "$1" | sort -C -V', "${release.version}", "${release.previous}"]}]
+      - title: reinstall the old package before the stop, if its artifact is unknown
+        when: {compose: "", hop.restore: .+}
+        run: [sh, "${script.reinstall}", "${releases}/${release.version}", "${top}", "${package}-${release.version}"]
+        unless: [{link: "${top}/seafile-server-latest", to: "${package}-${release.version}"}]
+      - title: list the paths to skip
+        when: {compose: ""}
+        run: [sh, -c, '. "$ROTA_SKIP_LIB" && write_skip_list "$@"', skip, "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
       - title: archive files before the stop
+        when: {compose: ""}
+        archive: {paths: ["${top}/seahub-data", "${search_index}", "${libraries}", "${state.dir}/.rota-skip"], to: "${backup.precopy}"}
+        unless: [{run: [test, "${hop.mode} ${hop.migrations}", "=", soft minor-upgrade.sh]}]
+      - title: archive volumes before the stop
         when: {compose: .+}
         archive: {paths: ["${state.dir}/compose/volumes/*"], to: "${backup.precopy}"}
+    undo:
+      - remove: {paths: ["${backup.precopy}", "${top}/.rota-prepared", "${top}/.rota-previous"]}
   backup:
     stopped: true                       # in a full stop, so that a rollback loses no earlier write
     within: 12h
     do:
+      - title: list the paths to skip
+        when: {compose: ""}
+        run: [sh, -c, '. "$ROTA_SKIP_LIB" && write_skip_list "$@"', skip, "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
       # The databases before the files: libraries may be newer than what the databases know of them, never older.
       - title: dump the databases
         run: [sh, "${script.backups}", dump, "${dump}", "${dump_options}", "${databases}", "${work}"]
       - title: archive databases, configuration and libraries
         when: {compose: ""}
-        archive: {paths: ["${work}/rota/dump", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"], to: "${backup.dir}/seafile.tar.zst"}
+        archive: {paths: ["${work}/rota/dump", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}", "${state.dir}/.rota-skip"], to: "${backup.dir}/seafile.tar.zst"}
         unless: [{run: [test, "${hop.mode} ${hop.migrations}", "=", soft minor-upgrade.sh]}]
       # A maintenance release does not touch the libraries, the other nodes keep writing to them, and only a full stop's backup is restored.
       - title: archive databases and configuration
         when: {compose: ""}
-        archive: {paths: ["${work}/rota/dump", "${conf}"], to: "${backup.dir}/seafile.tar.zst"}
+        archive: {paths: ["${work}/rota/dump", "${conf}", "${state.dir}/.rota-skip"], to: "${backup.dir}/seafile.tar.zst"}
         unless: [{run: [test, "${hop.mode} ${hop.migrations}", "!=", soft minor-upgrade.sh]}]
       - when: {compose: .+}
         compose: {do: volumes}
@@ -356,11 +372,16 @@ phases:
     do:
       - when: {compose: .+}
         compose: {do: install}
-      - when: {compose: ""}
-        copy: {from: "${releases}/${release.version}/${package}-${release.version}", to: "${top}/${package}-${release.version}"}
+      - title: copy the package, unless it is prepared
+        when: {compose: ""}
+        copy: {from: "${releases}/${release.version}/${package}-${release.version}", to: "${top}/.rota-prepared"}
+        unless: [{run: [cmp, -s, "${releases}/${release.version}/.rota-artifact", "${top}/.rota-prepared/.rota-artifact"]}]
       - title: record which artifact the package came from
         when: {compose: ""}
-        copy: {from: "${releases}/${release.version}/.rota-artifact", to: "${top}/${package}-${release.version}/.rota-artifact"}
+        copy: {from: "${releases}/${release.version}/.rota-artifact", to: "${top}/.rota-prepared/.rota-artifact"}
+      - title: give the package its name
+        when: {compose: ""}
+        run: [sh, "${script.rename}", "${top}", "${package}-${release.version}"]
   migrate:
     once: true
     within: 12h
@@ -470,8 +491,7 @@ phases:
       - remove: {paths: ["${releases}"], keep: 2}
       - when: {compose: .+}
         compose: {do: clean}
-      - when: {compose: .+}
-        remove: {paths: ["${backup.precopy}"]}
+      - remove: {paths: ["${top}/.rota-prepared", "${top}/.rota-previous"]}
       - title: remove the restore markers
         run: [sh, "${script.backups}", forget, "${client}", "${dump_options}", "${databases}", "", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
 rollback:
@@ -499,7 +519,11 @@ rollback:
       - title: the whole rollout is rolled back, because all nodes share the databases (rota plan --rollback-of)
         run: [test, -z, "${hop.migrations}"]
       - remove: {paths: ["${work}/rota/restored"]} # left by an earlier attempt
-      - restore: {from: "${backup.dir}/seafile.tar.zst", to: "${work}/rota/restored"}
+      - when: {compose: ""}
+        restore: {from: "${backup.dir}/seafile.tar.zst", to: "${work}/rota/restored", against: ["${top}/seahub-data", "${search_index}", "${libraries}"]}
+      - when: {compose: .+}
+        restore: {from: "${backup.dir}/seafile.tar.zst", to: "${work}/rota/restored", against: ["${state.dir}/compose/volumes/*"]}
+      # The databases are dumped to replaced.dir, and the files are moved there, so no second backup is needed.
       - title: restore databases, configuration and libraries
         when: {compose: ""}
         run:
@@ -516,9 +540,11 @@ rollback:
           - "${top}/seahub-data"
           - "${search_index}"
           - "${libraries}"
+        env: {ROTA_REPLACED_DIR: "${replaced.dir}", ROTA_DUMPER: "${dump}"}
       - title: restore the databases
         when: {compose: .+}
         run: [sh, "${script.backups}", restore, "${client}", "${dump_options}", "${databases}", "${work}/rota/restored", "${hop.id}", "${node.name}"]
+        env: {ROTA_REPLACED_DIR: "${replaced.dir}", ROTA_DUMPER: "${dump}"}
       - when: {compose: .+}
         compose: {do: restore, from: "${work}/rota/restored"}
       - title: print how to check the libraries
@@ -637,6 +663,10 @@ rehearsal:
   rows: {title: list the rows, run: [sh, "${script.rehearsal}", rows, "${rehearsal.dir}", "${top}", "${conf}", "${client}", "${dump_options}", "${databases}"]}
 scripts:
   replace-lib: {file: lib/replace.sh}
+  skip-lib: {file: lib/skip.sh}
+  rename: |
+    # sh rename TOP PACKAGE. A package of that name, from an earlier attempt, is deleted after the outage.
+    cd "$1" && { [ ! -e "$2" ] || { rm -rf .rota-previous && mv -T "$2" .rota-previous; }; } && mv -T .rota-prepared "$2" && sync .
   account: {file: seafile/account.sh}
   account-py: {file: seafile/account.py}
   container: {file: seafile/container.sh}

@@ -135,6 +135,15 @@ database_restore() {
     $2 == "PUBLICATION" && $6 == "tied" { print "warning: set up the publication " $4 " and its subscribers again" }'
 }
 
+# database_keep NAME COMMAND...: before a restore, has the command dump the database to a file of that name among the replaced data, which
+# is its last argument. A later attempt keeps the first one's dump, because it may find the database half restored.
+database_keep() (
+  kept=${ROTA_REPLACED_DIR:-}/database/$1
+  shift
+  if [ -z "${ROTA_REPLACED_DIR:-}" ] || [ -e "$kept" ] || { [ "$type" = sqlite ] && [ ! -e "$database" ]; }; then exit 0; fi
+  opt_out='To restore without keeping the current data, plan the rollback with --no-backup' "$@" "$kept" && sync -f "$kept"
+)
+
 require_dump() {
   [ -s "$1" ] || fail "the backup has no dump of $(database_label)"
   # In dumps of Rota's first release, MySQL's option file could switch off all comments, the end marker among them.

@@ -1,14 +1,16 @@
 # shellcheck shell=sh
-# Prints where Mattermost's data is: sh inventory postgres|mysql NAME PASSWORD-FILE DATA SKIP
+# Prints where Mattermost's data is: sh inventory postgres|mysql NAME PASSWORD-FILE DATA
 # Under Compose, the plan lists the mounts, and container.sh requires one for the usual places.
 # shellcheck source=common.sh
 . "$ROTA_COMMON"
-database=$2 secret=$3 data=$4 skip=$5
+database=$2 secret=$3 data=$4
 if [ "$1" = mysql ]; then type=mysql; else type=postgresql; fi
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
 # shellcheck source=tables.sh
 . "$ROTA_TABLES_LIB"
+# shellcheck source=../lib/skip.sh
+. "$ROTA_SKIP_LIB"
 
 place() { printf 'data=%s|%s|%s\n' "$1" "$(printf %s "$2" | tr '|\n' __)" "$3"; }
 is_within() { case $1/ in "${2%/}"/*) ;; *) return 1 ;; esac; }
@@ -20,7 +22,7 @@ stays='a rollback does not return those that were deleted or replaced'
 uploads_on_host() {
   directory=$(on_host "$1")
   if is_within "$directory" "$(readlink -m "$data")"; then
-    place restored "$directory" 'uploaded files'
+    report_directory "$directory" "$directory" 'uploaded files'
   else
     place uncovered "$directory" "uploaded files outside the parameter data; $stays"
   fi
@@ -29,7 +31,7 @@ uploads_on_host() {
 uploads_in_container() {
   case $1 in /*) directory=$1 ;; *) directory=/mattermost/$1 ;; esac
   directory=$(realpath -ms -- "$directory")
-  for skipped in $skip; do
+  for skipped in $ROTA_SKIP; do
     if is_within "$directory" "$skipped"; then place uncovered "$directory" "uploaded files in the parameter skip; $stays" && return; fi
   done
 }
@@ -59,7 +61,7 @@ configuration_store() {
     *)
       ! in_compose || return 0
       if is_within "$(readlink -m "$store")" "$(readlink -m "$root/config")"; then
-        place restored configuration "in $root/config"
+        report_directory "$root/config" configuration "in $root/config"
       else
         place uncovered configuration "outside $root/config"
       fi
@@ -72,7 +74,7 @@ plugins() {
   directory=$(setting PluginSettings Directory)
   directory=$(on_host "${directory:-plugins}")
   if [ "$directory" = "$(readlink -m "$root/plugins")" ]; then
-    place restored "$directory" plugins
+    report_directory "$directory" "$directory" plugins
   else
     place left "$directory" 'plugins, which each start installs from the file store'
   fi
@@ -86,6 +88,8 @@ search_index() {
   done
 }
 
+# The plan measures the backup.
+in_compose || write_skip_list "$root/config" "$root/plugins" "$data"
 database_inventory
 (
   inspect_server

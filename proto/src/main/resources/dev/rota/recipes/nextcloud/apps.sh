@@ -97,11 +97,15 @@ case $command in
     json=$(answer '"false"|\[(\{".*\})?\]|\{".*\}' occ config:system:get apps_paths --default-value=false --output=json) &&
       paths=$([ "$json" = '"false"' ] || decoded "$json" 'foreach ($data as $apps) { say($apps["path"]); }') || fail "occ cannot report the app directories"
     number=0
+    # shellcheck source=../lib/skip.sh
+    . "$ROTA_SKIP_LIB"
     printf '%s\n' "$paths" | while read -r path; do
       # Where the owner cannot write, the upgrade changes nothing.
-      if [ ! -w "$path" ] || [ "$path" -ef "$root/apps" ]; then continue; fi
+      if [ ! -w "$path" ] || [ "$path" -ef "$root/apps" ] || is_left_out "$path"; then continue; fi
       number=$((number + 1))
-      tar -C "$path" --xattrs --xattrs-include='*' --exclude='.rota-replaced-*' -cf "$kept/apps-$number.tar" . && readlink -e "$path" >"$kept/apps-$number.path" || exit 1
+      skipped_below "$path" | sed 's,^,./,' |
+        tar -C "$path" --xattrs --xattrs-include='*' --exclude='.rota-replaced-*' --anchored --no-wildcards -X - -cf "$kept/apps-$number.tar" . &&
+        readlink -e "$path" >"$kept/apps-$number.path" || exit 1
     done || fail "the apps cannot be saved"
     ;;
   ahead)

@@ -21,6 +21,8 @@ fi
 . "$ROTA_REPLACE_LIB"
 # shellcheck source=../lib/restore.sh
 . "$ROTA_RESTORE_LIB"
+# shellcheck source=../lib/skip.sh
+. "$ROTA_SKIP_LIB"
 
 fail() { printf 'error: %s\n' "$*"; exit 1; }
 
@@ -32,11 +34,11 @@ esac || exit 1
 restore_files() {
   # The last is the data directory. Any directory above the installation may be a web root.
   for directory; do replace_private=$(readlink -m "$directory"); done
-  restore_directories "$@"
+  with_unskipped restore_directories "$@"
   # Apps in other directories. Their markers stay, because their paths are not known later.
   apps=${restored:?}/apps-of-others
   for tar in "$dumps"/apps-*.tar; do
-    [ -e "$tar" ] || continue
+    if [ ! -e "$tar" ] || is_left_out "$(cat "${tar%.tar}.path")"; then continue; fi
     rm -rf "${apps:?}" && mkdir "$apps" && drop_acl "$apps" && tar -C "$apps" --xattrs --xattrs-include='*' -xpf "$tar" || exit 1
     restore_directory "$(cat "${tar%.tar}.path")" "$apps"
   done
@@ -54,7 +56,18 @@ END
   [ -z "$copies" ] || fail "the upgrade would fail on the index names of $copies, which another table has too; if it is a copy, move it to another database"
 }
 
-restore_shared() { database_restore "$dumps/database.sql" && restore_files "$@"; }
+# dump FILE
+dump() {
+  case $type in
+    postgresql) database_dump "$1" --no-owner --no-comments ;;
+    mysql) database_dump "$1" ;;
+    sqlite) database_dump "$1" .dump ;;
+  esac
+}
+
+require_all_replaceable() { for directory; do require_replaceable "$directory"; done; }
+
+restore_shared() { database_keep database.sql dump && database_restore "$dumps/database.sql" && restore_files "$@"; }
 
 case $command-$type in
   dumpable-*) database_check ;;
@@ -63,18 +76,17 @@ case $command-$type in
   supported-sqlite) ;;
   supported-*) database_require_version Nextcloud "$5" PostgreSQL:33=14 MySQL:35=8.4 MariaDB:35=10.11 ;;
   space-*) database_require_space "$5" ;;
-  dump-postgresql) database_dump "$5/database.sql" --no-owner --no-comments ;;
-  dump-mysql) database_dump "$5/database.sql" ;;
-  dump-sqlite) database_dump "$5/database.sql" .dump ;;
-  check-*) shift 8 && for directory; do require_replaceable "$directory"; done ;;
+  dump-*) dump "$5/database.sql" ;;
+  check-*) shift 8 && with_unskipped require_all_replaceable "$@" ;;
   forget-*) shift 8 && remove_markers "$@" ;;
   restore-*)
     shift 8
     require_dump "$dumps/database.sql"
     keep_secret
+    skip_as_backup "$restored" && note_skipped "$@" || exit 1
     if [ "$type" = sqlite ]; then
       # The database is among the files.
-      restore_files "$@" && database_restore "$dumps/database.sql"
+      database_keep database.sql dump && restore_files "$@" && database_restore "$dumps/database.sql"
     else
       restore_once restore_shared "$@" && restore_files "$@"
     fi

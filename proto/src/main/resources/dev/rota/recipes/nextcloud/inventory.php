@@ -39,18 +39,47 @@ function usesEncryption()
     return in_array(appSetting('core', 'encryption_enabled'), ['yes', '1']) || (isEnabled('encryption') && hasEncryptedFiles());
 }
 
-function installation($root)
+/** A directory of the backup, and on a host what the parameter skip leaves out of it. */
+function backedUp($name, $directory)
 {
-    $places = [['restored', 'configuration', "$root/config"], ['restored', 'themes', "$root/themes"], ['restored', 'apps', "$root/apps"]];
-    if (isRestored(dataDirectory())) {
-        $places[] = ['restored', 'data directory', dataDirectory()];
+    global $argv;
+    $skipped = ON_HOST ? directories($argv[3]) : [];
+    if (isWithin($directory, $skipped)) {
+        return [['uncovered', $name, "$directory is in the parameter skip"]];
     }
-    foreach (array_column(setting('apps_paths', []), 'path') as $path) {
-        if (resolved($path) !== resolved("$root/apps")) {
-            $places[] = is_writable($path) ? ['restored', 'apps in ' . basename($path), $path] : ['left', 'apps in ' . basename($path), "$path is read-only"];
+    $places = [['restored', $name, $directory]];
+    foreach (array_unique($skipped) as $path) {
+        if (isWithin($path, [resolved($directory)])) {
+            $places[] = ['uncovered', $path, 'in the parameter skip'];
         }
     }
     return $places;
+}
+
+function installation($root)
+{
+    $places = array_merge(backedUp('configuration', "$root/config"), backedUp('themes', "$root/themes"), backedUp('apps', "$root/apps"));
+    if (isRestored(dataDirectory())) {
+        $places[] = ['restored', 'data directory', dataDirectory()];
+        if (ON_HOST && skipsPreviews()) {
+            $places[] = ['left', 'previews', 'in the parameter skip'];
+        }
+    }
+    foreach (array_column(setting('apps_paths', []), 'path') as $path) {
+        if (resolved($path) !== resolved("$root/apps")) {
+            $name = 'apps in ' . basename($path);
+            $places = array_merge($places, is_writable($path) ? backedUp($name, $path) : [['left', $name, "$path is read-only"]]);
+        }
+    }
+    return $places;
+}
+
+function skipsPreviews()
+{
+    global $argv;
+    return (bool) array_filter(directories($argv[3]), function ($path) {
+        return isWithin($path, [resolved(previewDirectory())]);
+    });
 }
 
 function unrestoredPlaces($encrypted)

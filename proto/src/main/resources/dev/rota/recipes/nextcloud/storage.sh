@@ -11,13 +11,17 @@ shift 9
 . "$ROTA_REPLACE_LIB"
 # shellcheck source=../lib/restore.sh
 . "$ROTA_RESTORE_LIB"
+# shellcheck source=../lib/skip.sh
+. "$ROTA_SKIP_LIB"
 
 fail() { printf 'error: %s\n' "$*"; exit 1; }
 
 if [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; then
   covered=/ skipped=$(printf %s "$ROTA_SKIP" | tr ' ' '\n')
 else
-  covered=$(printf '%s\n' "$root/config" "$root/themes" "$root/apps" "$data") skipped=''
+  covered=$(printf '%s\n' "$root/config" "$root/themes" "$root/apps" "$data")
+  [ "$command" = inventory ] || skip_as_backup "$1"
+  skipped=$replace_skipped
 fi
 
 # ask ARGUMENT: sets $said. In maintenance mode, Nextcloud loads no apps.
@@ -52,6 +56,8 @@ tables() {
 }
 
 if [ "$command" = inventory ]; then
+  # The plan measures the backup.
+  [ -n "${ROTA_COMPOSE_SERVICE:-}" ] || write_skip_list "$root/config" "$root/themes" "$root/apps" "$data"
   tables
   if ask "${ROTA_COMPOSE_SERVICE:-}"; then
     printf '%s\n' "$said" | grep -a '^data=' || :

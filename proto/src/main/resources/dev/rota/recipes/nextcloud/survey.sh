@@ -45,7 +45,7 @@ sh "$storage_script" inventory "$php" "$root" "$data" "$kind" "$database" "$secr
 "$php" -d allow_url_fopen=1 -r '$http = ["header" => "Host: " . (getenv("ROTA_HOST") ?: "localhost"), "follow_location" => 0, "timeout" => 4];
   $headers = implode("\n", @get_headers("$argv[1]/robots.txt", false, stream_context_create(["http" => $http])) ?: []);
   if (preg_match("/^Server: Apache/mi", $headers) && preg_match("/^X-Robots-Tag/mi", $headers)) { echo "\nhtaccess=used\n"; }' -- "$url" </dev/null
-if grep -qszE '^(taskprocessing|background-job):worke[r]$' /proc/[0-9]*/cmdline; then
+if ! sh "$ROTA_PROCESSES" "$root" workers >/dev/null; then
   echo "warning=a permanent occ worker runs: stop its unit before the rollout starts, and until it has ended"
 fi
 login=$("$php" -d allow_url_fopen=1 "$probe" "$url" 4) || { printf '%s\n' "$login"; exit 1; }

@@ -8,7 +8,7 @@ command=$1 secret=$3 databases=$4 database=${4%% *}
 if [ -n "$databases" ]; then type=mysql; else type=sqlite; fi
 case $command in
   dump*) dumper=$2 top=$5 elsewhere=${6:-} ;;
-  *) client=$2 restored=$5 top=$5/../.. hop=$6 node=$7 && shift 7 ;;
+  *) client=$2 dumper=${ROTA_DUMPER:-} restored=$5 top=$5/../.. hop=$6 node=$7 && shift 7 ;;
 esac
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
@@ -18,6 +18,8 @@ esac
 . "$ROTA_REPLACE_LIB"
 # shellcheck source=../lib/restore.sh
 . "$ROTA_RESTORE_LIB"
+# shellcheck source=../lib/skip.sh
+. "$ROTA_SKIP_LIB"
 
 fail() { printf 'error: %s\n' "$*"; exit 1; }
 
@@ -41,12 +43,15 @@ dump() {
   [ ! -e "$top/seahub_settings.py" ] || cp --preserve=all "$top/seahub_settings.py" "$dumps/"
 }
 
+require_all_replaceable() { for directory; do require_replaceable "$directory"; done; }
+
 restore_shared() {
+  for database in $databases; do database_keep "$database.sql" database_dump || exit 1; done
   for database in $databases; do
     echo "== $database"
     database_restore "$dumps/$database.sql"
   done
-  restore_directories "$@"
+  with_unskipped restore_directories "$@"
 }
 
 restore() {
@@ -55,11 +60,15 @@ restore() {
   database=${databases%% *}
   if [ "$type" = sqlite ]; then
     files=$(cd "$dumps/sqlite" && find . -name '*.db') || fail "the backup has no readable SQLite databases: check the parameter databases"
+    printf '%s\n' "$files" | while read -r file; do
+      [ -z "$file" ] || database=$(readlink -m "$top/$file") database_keep "$file" database_dump </dev/null || exit 1
+    done || exit 1
   fi
   keep_secret
+  skip_as_backup "$restored" && note_skipped "$@" || exit 1
   [ ! -e "$dumps/seahub_settings.py" ] || replace_path "$dumps/seahub_settings.py" "$top/seahub_settings.py" || exit 1
   if [ "$type" = mysql ]; then restore_once restore_shared "$@"; else database=$top/seafile-data/seafile.db; fi
-  restore_directories "$@"
+  with_unskipped restore_directories "$@"
   if [ "$type" = sqlite ]; then
     printf '%s\n' "$files" | while read -r file; do
       [ -n "$file" ] || continue
@@ -71,7 +80,7 @@ restore() {
 case $command in
   dumpable) for database in $databases; do database_check; done ;;
   dump) dump ;;
-  check) for directory; do require_replaceable "$directory"; done ;;
+  check) with_unskipped require_all_replaceable "$@" ;;
   restore) restore "$@" ;;
   forget) remove_markers "$@" ;;
   *) fail "unknown command $command" ;;

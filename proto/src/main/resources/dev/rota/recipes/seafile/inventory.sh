@@ -1,13 +1,15 @@
 # shellcheck shell=sh disable=SC2034 # the libraries read some of the variables
-# Prints where Seafile's data is: sh inventory CLIENT OPTIONS DATABASES TOP CONF LIBRARIES SKIP SEARCH-INDEX
+# Prints where Seafile's data is: sh inventory CLIENT OPTIONS DATABASES TOP CONF LIBRARIES SEARCH-INDEX
 # DATABASES is empty with SQLite. Under Compose, the plan lists the mounts.
-client=$1 secret=$2 databases=$3 top=$4 conf=$5 libraries=$6 skip=$7 index=$8
+client=$1 secret=$2 databases=$3 top=$4 conf=$5 libraries=$6 index=$7
 # shellcheck source=../lib/database.sh
 . "$ROTA_DATABASE_LIB"
 # shellcheck source=tables.sh
 . "$ROTA_TABLES_LIB"
 # shellcheck source=settings.sh
 . "$ROTA_SETTINGS_LIB"
+# shellcheck source=../lib/skip.sh
+. "$ROTA_SKIP_LIB"
 
 fail() { printf 'error: %s\n' "$*" >&2; exit 1; }
 in_compose() { [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; }
@@ -36,11 +38,11 @@ list_databases() {
 local_store() {
   for kind in commits fs blocks; do
     if in_compose; then
-      for skipped in $skip; do
+      for skipped in $ROTA_SKIP; do
         if is_within "$1/storage/$kind" "$skipped"; then place uncovered "$skipped" "libraries in the parameter skip; $collected"; fi
       done
     elif is_within "$(readlink -m "$1/storage/$kind")" "$(readlink -m "$libraries")"; then
-      place restored "$libraries" libraries
+      report_directory "$libraries" "$libraries" libraries
     else
       store=$(readlink -m "$1/storage/$kind")
       place uncovered "${store%/"$kind"}" "libraries outside the parameter libraries; $collected"
@@ -102,7 +104,7 @@ search_index() {
   # Only the Elasticsearch that releases before 9.0 contain has its index in pro-data.
   if [ "$index" != "$conf" ] && [ -d "$top/seafile-server-latest/pro/elasticsearch" ] &&
     [ "$(ini_value seafevents.conf external_es_server 'index files')" != true ]; then
-    place restored "$index" 'search index'
+    report_directory "$index" "$index" 'search index'
   elif { ini_value seafevents.conf enabled 'index files' && ini_value seafevents.conf enabled seasearch; } | grep -qix true; then
     place uncovered 'search index' 'rebuild it after a rollback'
   fi
@@ -110,7 +112,12 @@ search_index() {
 
 {
   list_databases
-  in_compose || { place restored "$conf" 'configuration and keys' && place restored "$top/seahub-data" 'avatars and custom files'; }
+  if ! in_compose; then
+    # The plan measures the backup.
+    write_skip_list "$conf" "$top/seahub-data" "$index" "$libraries"
+    report_directory "$conf" "$conf" 'configuration and keys'
+    report_directory "$top/seahub-data" "$top/seahub-data" 'avatars and custom files'
+  fi
   list_storage || place uncovered libraries 'the settings of their storage cannot be read'
   search_index
 } | awk '!seen[$0]++'

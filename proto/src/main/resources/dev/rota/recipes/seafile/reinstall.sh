@@ -4,7 +4,7 @@
 # staged files over it. Added files, such as Python libraries, stay, and a copy preserves local edits.
 set -eu
 staged=$1 installed=$2/$3 copy=$2/rota/$3.before-rollback
-if [ ! -e "$staged/.rota-artifact" ] || [ -e "$installed/.rota-artifact" ]; then exit 0; fi
+if [ ! -e "$staged/.rota-artifact" ] || [ ! -d "$installed" ] || [ -e "$installed/.rota-artifact" ]; then exit 0; fi
 if [ ! -e "$copy" ]; then
   mkdir -p "$2/rota"
   rm -rf "$copy.part"

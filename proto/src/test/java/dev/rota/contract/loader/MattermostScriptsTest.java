@@ -250,6 +250,34 @@ class MattermostScriptsTest {
         assertThat(top.resolve("chat/config/config.json")).hasContent("as it was");
     }
 
+    private void prepare(String from, String to) throws IOException, InterruptedException {
+        chat.program("df", "printf 'Available\\n- - - 9999999\\n'");
+        chat.with("release.previous", from).with("release.version", to);
+        assertThat(chat.run(Phase.CHECK, "copy the release before the stop")).isEqualTo(new Ended(0, "", true));
+    }
+
+    @Test
+    void aPreparedReleaseIsOnlyRenamedAlsoInARollback() throws IOException, InterruptedException {
+        for (List<String> hop : List.of(List.of("11.3.2", "11.4.2", "new"), List.of("11.4.2", "11.3.2", "old"))) {
+            prepare(hop.get(0), hop.get(1));
+            Path cp = chat.program("cp", "[ \"$1\" != -a ] && exec /bin/cp \"$@\"");
+            assertThat(install(hop.get(0), hop.get(1))).isEqualTo(new Ended(0, "", true));
+            assertThat(installed()).isEqualTo(expected(hop.get(2)));
+            Files.delete(cp);
+            assertThat(install(hop.get(0), hop.get(1)).code()).isZero();
+            assertThat(installed()).isEqualTo(expected(hop.get(2)));
+        }
+    }
+
+    @Test
+    void anEditAfterThePreparationIsKept() throws IOException, InterruptedException {
+        install("11.3.2", "11.4.2");
+        prepare("11.4.2", "11.3.2");
+        chat.text("chat/i18n/en.json", "edited");
+        assertThat(install("11.4.2", "11.3.2").output()).contains("local changes");
+        assertThat(top.resolve("chat.rota/edited/11.4.2/i18n/en.json")).hasContent("edited");
+    }
+
     @Test
     void aReleaseThatIsNotThereLeavesTheOldOneAlone() throws IOException, InterruptedException {
         assertThat(install("11.3.2", "11.5.0").output()).contains("there is no 11.5.0");

@@ -7,14 +7,17 @@ import dev.rota.contract.protocol.Phase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands of Nextcloud's recipe, run against directories that look like its own, with a PHP that notes how it is called. */
 class NextcloudScriptsTest {
@@ -150,8 +153,126 @@ class NextcloudScriptsTest {
         assertThat(cloud.run(Phase.CHECK, title).output()).contains("config.php belongs to", "set the parameter user");
     }
 
+    private void prepare() throws IOException, InterruptedException {
+        Files.createDirectories(top.resolve("reloads"));
+        cloud.program("df", "printf 'Available\\n- - - 9999999\\n'");
+        assertThat(cloud.run(Phase.CHECK, "copy the release before the stop")).isEqualTo(new Ended(0, "", true));
+    }
+
+    private void twoReleases() throws IOException {
+        for (String file : List.of("core/a.php", "apps/files/a.php", "config/CAN_INSTALL")) {
+            cloud.text("old/" + file, "old");
+            cloud.text("19/nextcloud/" + file, "new");
+        }
+        cloud.with("root", top + "/old").with("releases", top.toString()).with("release.version", "19");
+    }
+
     @Test
-    void whatIsNotTheReleasesStays() throws IOException, InterruptedException {
+    void aPreparedReleaseIsLockedUntilItIsRenamedIntoPlace() throws IOException, InterruptedException {
+        twoReleases();
+        prepare();
+        Path place = top.resolve("prepared").toRealPath();
+        assertThat(Files.getPosixFilePermissions(place)).isEmpty();
+        cloud.program("cp", "case $* in *core* | *apps*) exit 1 ;; esac; exec /bin/cp \"$@\"");
+
+        assertThat(cloud.run(Phase.INSTALL, "install the new release").asWanted())
+                .isTrue();
+
+        assertThat(RecipeRun.tree(top.resolve("old")))
+                .isEqualTo(Map.of("core/a.php", "new", "apps/files/a.php", "new"));
+        assertThat(Files.getPosixFilePermissions(place)).isEmpty();
+        assertThat(cloud.run(Phase.CLEANUP, "delete the replaced release").asWanted())
+                .isTrue();
+        assertThat(top.resolve("reloads")).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"19, new", "18, older"})
+    void anInstallationThatHasUsedUpPartOfThePreparedReleaseCanBeRepeatedOrUndone(String version, String content)
+            throws IOException, InterruptedException {
+        twoReleases();
+        cloud.text("18/nextcloud/core/a.php", "older");
+        cloud.text("18/nextcloud/apps/files/a.php", "older");
+        prepare();
+        Path killer = cloud.program(
+                "mv",
+                "/bin/mv \"$@\"; case $* in -n*core) rm -r '" + top + "/old/apps'; touch '" + top
+                        + "/old/apps' ;; esac");
+        assertThat(cloud.run(Phase.INSTALL, "install the new release").asWanted())
+                .isFalse();
+        Files.delete(killer);
+        Files.delete(top.resolve("old/apps"));
+
+        assertThat(cloud.with("release.version", version)
+                        .run(Phase.INSTALL, "install the new release")
+                        .asWanted())
+                .isTrue();
+
+        assertThat(RecipeRun.tree(top.resolve("old")))
+                .isEqualTo(Map.of("core/a.php", content, "apps/files/a.php", content));
+    }
+
+    @Test
+    void withoutRoomTheReleaseIsNotPrepared() throws IOException, InterruptedException {
+        twoReleases();
+        cloud.program("df", "printf 'Available\\n- - - 1000\\n'");
+        Ended ended = cloud.run(Phase.CHECK, "copy the release before the stop");
+        assertThat(ended.asWanted()).isTrue();
+        assertThat(ended.output()).contains("will be copied after the stop");
+        assertThat(RecipeRun.tree(top.resolve("old"))).hasSize(3);
+    }
+
+    /** A shell stands in for PHP. Like PHP it keeps its script open, unless it gets the script as a mere argument. */
+    @ParameterizedTest
+    @CsvSource({
+        // directory, command line, then whether a cron job and a worker are found
+        "., -c read -f TOP/cloud/cron.php, true, false",
+        "cloud, -c read cron.php, true, false",
+        "., -c read cloud/cron.php, true, false",
+        "cloud, -c read cloud/cron.php, true, false",
+        "., -c read link, true, false",
+        "., cloud/cron.php, true, false",
+        "., -c read TOP/container/cron.php, true, false",
+        "cloud, -c read occ taskprocessing:worker, true, true",
+        "., -c read TOP/cloud/occ background-job:worker -t 60, true, true",
+        "cloud, -c read occ status, false, false",
+        "., -c read TOP/other/cron.php, false, false",
+        "other, cron.php, false, false",
+        "cloud, -c read TOP/other/cron.php, false, false",
+        "other, -c read occ taskprocessing:worker, false, false"
+    })
+    void onlyThisInstallationsJobsAreAwaited(String directory, String line, boolean job, boolean worker)
+            throws IOException, InterruptedException {
+        for (String file : List.of("cron.php", "occ", "config/config.php")) {
+            cloud.text("cloud/" + file, "echo; read -r line");
+            cloud.text("other/" + file, "echo; read -r line");
+        }
+        cloud.text("container/cron.php", "");
+        Files.createSymbolicLink(top.resolve("container/config"), top.resolve("cloud/config"));
+        Files.createSymbolicLink(top.resolve("link"), top.resolve("cloud/cron.php"));
+        List<String> command =
+                new ArrayList<>(List.of(Files.createSymbolicLink(top.resolve("php8.2"), Path.of("/bin/sh"))
+                        .toString()));
+        Stream.of(line.split(" "))
+                .map(word -> word.equals("read") ? "echo; read -r line" : word.replace("TOP", top.toString()))
+                .forEach(command::add);
+        cloud.with("root", top + "/cloud");
+        Process php = new ProcessBuilder(command)
+                .directory(top.resolve(directory).toFile())
+                .start();
+        try {
+            assertThat(php.getInputStream().read()).isEqualTo('\n');
+            assertThat(cloud.proven(Phase.STOP, "background jobs have ended")).isEqualTo(!job);
+            String title = "no permanent occ worker runs (stop the workers' units until the rollout has ended)";
+            assertThat(cloud.run(Phase.CHECK, title).asWanted()).isEqualTo(!worker);
+        } finally {
+            php.destroyForcibly().waitFor();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whatIsNotTheReleasesStays(boolean prepared) throws IOException, InterruptedException {
         List<String> stays = List.of("config/config.php", "data/u/f", "themes/mine/x", "apps/added/x", "apps-extra/x");
         List<String> fresh =
                 List.of("core/new.php", "apps/files/new.php", "version.php", "config/config.sample.php", ".user.ini");
@@ -182,8 +303,12 @@ class NextcloudScriptsTest {
         cloud.with("root", top.resolve("old").toString())
                 .with("releases", top.resolve("new").toString())
                 .with("release.version", "19.0.5");
+        if (prepared) {
+            prepare();
+        }
         assertThat(cloud.run(Phase.INSTALL, "install the new release"))
                 .isEqualTo(new Ended(0, "removed settings, which this release does not ship\n", true));
         assertThat(RecipeRun.tree(top.resolve("old"))).isEqualTo(expected);
+        cloud.run(Phase.CLEANUP, "delete the replaced release");
     }
 }

@@ -87,6 +87,26 @@ class ProductInventoriesTest {
                         "restored|top/seafile-data");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "chat/data/export, restored|chat/data uncovered|chat/data/export",
+        "chat/data/, uncovered|chat/data",
+        "chat/database, restored|chat/data"
+    })
+    void whatMattermostSkipsIsUncovered(String skip, String places) throws IOException, InterruptedException {
+        assertThat(mattermost("{}").with("skip", directory + "/" + skip).inventory())
+                .filteredOn(line -> line.contains("|chat/data"))
+                .containsExactly(places.split(" "));
+    }
+
+    @Test
+    void whatSeafileSkipsIsUncovered() throws IOException, InterruptedException {
+        String skip = directory + "/top/seafile-data/storage/blocks " + directory + "/top/seahub-data";
+        assertThat(seafile("").with("skip", skip).inventory())
+                .filteredOn(line -> !line.startsWith("restored|"))
+                .containsExactly("uncovered|top/seahub-data", "uncovered|top/seafile-data/storage/blocks");
+    }
+
     @Test
     void aLinkInSeafilesLibrariesLeadsOutOfTheBackup() throws IOException, InterruptedException {
         RecipeRun files = seafile("");

@@ -48,6 +48,7 @@ final class RecipeRun {
                     text("scripts/" + script.getKey(), script.getValue()).toString());
         }
         values.put(Values.STATE_DIR, directory.resolve("state").toString());
+        values.put(Values.REPLACED_DIR, "");
         Files.createDirectories(directory.resolve("programs"));
     }
 
@@ -186,7 +187,7 @@ final class RecipeRun {
                 .environment()
                 .forEach((name, text) -> builder.environment().put(name, Template.expand(text, all)));
         builder.environment().putAll(variables);
-        builder.environment().putAll(work.environment());
+        work.environment().forEach((name, text) -> builder.environment().put(name, Template.expand(text, all)));
         builder.environment()
                 .put(
                         "PATH",

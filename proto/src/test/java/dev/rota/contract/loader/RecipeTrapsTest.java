@@ -145,15 +145,6 @@ class RecipeTrapsTest {
                 .isTrue();
     }
 
-    @Test
-    void theCloudStopsOnlyWhenBackgroundJobsHaveEnded() {
-        assertThat(gone(
-                        action("nextcloud", Phase.STOP, "background jobs have ended")
-                                .until(),
-                        "php -f /var/www/nextcloud/cron.php"))
-                .isFalse();
-    }
-
     private static List<String> titles(String recipe, Phase phase) {
         Recipe loaded = Recipes.load(null).find(recipe).orElseThrow();
         return Objects.requireNonNull(loaded.phases().get(phase)).actions().stream()
@@ -217,7 +208,7 @@ class RecipeTrapsTest {
     @Test
     void theDatabasesOfSeafileAreSavedBeforeItsLibraries() {
         assertThat(titles("seafile", Phase.BACKUP))
-                .startsWith("dump the databases", "archive databases, configuration and libraries");
+                .containsSubsequence("dump the databases", "archive databases, configuration and libraries");
     }
 
     @ParameterizedTest
@@ -331,19 +322,5 @@ class RecipeTrapsTest {
                                 .pattern()),
                         "seafile-pro-server-9.0.16"))
                 .isTrue();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"taskprocessing:worker, false", "background-job:worker -t 60, false", "status, true"})
-    void nextcloudIsNotMigratedBesideAWorker(String command, boolean passes) {
-        for (ActionSpec action : List.of(
-                action(
-                        "nextcloud",
-                        Phase.CHECK,
-                        "no permanent occ worker runs (stop the workers' units until the rollout has ended)"),
-                action("nextcloud", Phase.STOP, "background jobs have ended"))) {
-            assertThat(gone(action.until(), "php /var/www/nextcloud/occ " + command))
-                    .isEqualTo(passes);
-        }
     }
 }

@@ -394,6 +394,16 @@ class SeafileScriptsTest {
     }
 
     @Test
+    void aPreparedPackageTakesThePlaceOfAnEarlierCopy() throws IOException, InterruptedException {
+        for (String copy : List.of("first", "second", "third")) {
+            file(".rota-prepared/" + copy, copy);
+            assertThat(seafile.run(Phase.INSTALL, "give the package its name").asWanted())
+                    .isTrue();
+            assertThat(RecipeRun.tree(top.resolve("seafile-server-10.0.1"))).containsOnlyKeys(copy);
+        }
+    }
+
+    @Test
     void oneEditionDoesNotReplaceTheOther() throws IOException, InterruptedException {
         Files.createDirectories(top.resolve("seafile-data"));
         Files.createSymbolicLink(top.resolve("seafile-server-latest"), Path.of("seafile-pro-server-6.3.4"));
