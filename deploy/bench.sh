@@ -32,6 +32,9 @@
 #   a first backup, and three later ones after 1 % has changed, compared with tar, zstd and SHA-256: 10,000 MB in 100,000 files; needs 21 GB of disk
 # deploy/bench.sh outage [--size MB] [DIRECTORY]
 #   the outage that a client sees while a Compose service is upgraded, with 50 MB of files and with 5,000; needs root and 15 GB of disk
+# deploy/bench.sh files [--size MB] [--files N] [--rounds N] [--stable TIME] [--steps] [nextcloud|seafile|mattermost]...
+#   the outage of an upgrade and of its rollback with 10,000 MB in 100,000 files against 10 MB, and the room that they take; needs root and
+#   25 GB in TMPDIR (default: /var/tmp). --stable 0s omits the wait after each outage, and --steps prints the time of each step
 # deploy/bench.sh copy [--size MB] [DIRECTORY]
 #   what a copy to a restic repository adds to the outage, and how much of 2,000 MB it sends again; needs root, weed and 15 GB of disk
 # deploy/bench.sh idle [--deb FILE] [DIRECTORY]
@@ -58,7 +61,11 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
+<<<<<<< HEAD
   targets | idle | backup | reuse | outage | copy | commits | notes | windows | agents | steps | scale | console | reads | failover | ejabberd | census | certificate | all)
+=======
+  targets | idle | backup | reuse | outage | files | copy | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
+>>>>>>> dc83d4ed4 (wip)
     which=$1
     shift
     ;;
@@ -72,6 +79,7 @@ need_jdk
 [ "$which" != backup ] || exec "$repo/deploy/lib/bench-backup.sh" "$@"
 [ "$which" != reuse ] || exec "$repo/deploy/lib/bench-reuse.sh" "$@"
 [ "$which" != outage ] || exec "$repo/deploy/lib/bench-outage.sh" "$@"
+[ "$which" != files ] || exec "$repo/deploy/lib/bench-files.sh" "$@"
 [ "$which" != copy ] || exec "$repo/deploy/lib/bench-copy.sh" "$@"
 directory=${1:-$repo/deploy/target/bench}
 if [ "$which" = all ]; then

@@ -170,7 +170,7 @@ final class MattermostNode {
         parameters.put("database_password", password().toString());
         parameters.put("proxy", home.resolve("bin/proxy").toString());
         parameters.put("announce", front.url() + "/hooks/" + HOOK);
-        parameters.put("cluster", "yes");
+        parameters.put("cluster", site.nodeCount() > 1 ? "yes" : "no");
         parameters.put("token", TOKEN);
         return parameters;
     }
