@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.rota.internal.DaemonThreads;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Runs a class of the agent in a short-lived JVM that has the optimizing compiler and does not outlive the agent. */
@@ -32,35 +33,58 @@ public final class WorkerProcess {
             "-XX:-UsePerfData",
             "-XX:+ExitOnOutOfMemoryError");
 
-    private WorkerProcess() {}
+    private final Process process;
 
-    /** Passes each line of output to a consumer on another thread, and returns the exit code. An interrupt kills the worker. */
-    public static int run(Class<?> main, List<String> arguments, Consumer<String> lines)
-            throws IOException, InterruptedException {
+    private WorkerProcess(Process process) {
+        this.process = process;
+    }
+
+    /** Starts a worker that reads requests from its standard input, one on each line. */
+    public static WorkerProcess start(Class<?> main) throws IOException {
         // In a session of its own, a Ctrl-C for the agent does not look like a failure of the worker.
         List<String> command = new ArrayList<>(List.of("setsid"));
         command.addAll(command(
                 main.getName(),
                 List.of("-D" + PARENT + "=" + ProcessHandle.current().pid())));
-        command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
         // The agent's launcher makes glibc return freed memory at once, which would triple the time for a small file.
         builder.environment().keySet().removeIf(name -> name.startsWith("MALLOC_"));
-        Process process = builder.start();
+        return new WorkerProcess(builder.start());
+    }
+
+    /**
+     * Sends a request, and passes the lines of output on in another thread, until one is the last or the worker has exited.
+     *
+     * @param isLast takes a line
+     */
+    public void request(String request, Predicate<String> isLast) throws IOException, InterruptedException {
+        // Reading a pipe cannot be interrupted.
+        FutureTask<Boolean> answer = new FutureTask<>(() -> {
+            new PrintWriter(process.outputWriter(UTF_8), true).println(request);
+            return process.inputReader(UTF_8).lines().anyMatch(isLast);
+        });
+        DaemonThreads.start("worker-output", answer);
         try {
-            // Reading a pipe cannot be interrupted.
-            FutureTask<Integer> exit = new FutureTask<>(() -> {
-                process.inputReader(UTF_8).lines().forEach(lines);
-                return process.waitFor();
-            });
-            DaemonThreads.start("worker-output", exit);
-            return exit.get();
+            if (!answer.get()) {
+                var unused = process.waitFor();
+            }
         } catch (ExecutionException e) {
             throw new IOException("cannot read the output of the worker process: " + e.getMessage(), e);
-        } finally {
-            process.destroyForcibly().waitFor();
         }
+    }
+
+    public boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Returns when the worker has ended. */
+    public void kill() {
+        var unused = process.destroyForcibly().onExit().join();
+    }
+
+    public int exitCode() {
+        return process.exitValue();
     }
 
     /** The command line of a worker that mostly waits, and whose standard output is its own. */

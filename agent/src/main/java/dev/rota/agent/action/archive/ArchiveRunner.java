@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,15 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
         ArchiveRunner runner = new ArchiveRunner(progress);
         try {
             JnaLibrary.locate(job.data());
-            return runner.isSmall(job) ? new ArchiveOperations(job, runner, false).run() : runner.runInWorker(job);
+            // A release may be unpacked in the background at any time.
+            Optional<WorkerProcess> waiting =
+                    job.operation() == ArchiveJob.Operation.UNPACK ? Optional.empty() : WaitingWorker.take();
+            if (waiting.isPresent()) {
+                return runner.runIn(waiting.get(), job, true);
+            }
+            return runner.isSmall(job)
+                    ? new ArchiveOperations(job, runner, false).run()
+                    : runner.runIn(WorkerProcess.start(ArchiveWorker.class), job, false);
         } finally {
             runner.meter.close();
         }
@@ -81,22 +90,44 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
         };
     }
 
-    private ArchiveJob.Result runInWorker(ArchiveJob job) throws ActionFailure, IOException, InterruptedException {
-        int exit = WorkerProcess.run(ArchiveWorker.class, job.arguments(), this::receive);
+    /** Whether a job with stored trees is to follow during an outage. */
+    private static boolean keepsWorker(ArchiveJob job, boolean hasWaited) throws IOException {
+        return switch (job.operation()) {
+            case PRECOPY -> true;
+            case VERIFY, MEASURE -> !Bulk.of(job.archive()).isEmpty();
+            case SURVEY, COMPARE_DIGEST -> hasWaited;
+            case CREATE, CREATE_UNRECORDED, RESTORE, UNPACK -> false;
+        };
+    }
+
+    private ArchiveJob.Result runIn(WorkerProcess worker, ArchiveJob job, boolean hasWaited)
+            throws ActionFailure, IOException, InterruptedException {
+        boolean kept = false;
+        try {
+            worker.request(String.join(" ", job.arguments()), this::receive);
+            kept = result != null && keepsWorker(job, hasWaited);
+        } finally {
+            if (kept) {
+                WaitingWorker.keep(worker);
+            } else {
+                worker.kill();
+            }
+        }
         if (failure != null) {
             throw failure;
         }
         if (result == null) {
             throw new ActionFailure(
                     StepCode.IO_ERROR,
-                    "the worker process for " + job.archive() + " exited with code " + exit
+                    "the worker process for " + job.archive() + " exited with code " + worker.exitCode()
                             + "; check the node's free memory, and restart the agent if Rota or Java was updated since its start",
                     output.toString());
         }
         return result;
     }
 
-    private void receive(String line) {
+    /** Returns whether the job has ended. */
+    private boolean receive(String line) {
         String[] words = line.split(" ", -1);
         switch (words.length == 3 ? words[0] : "") {
             case ArchiveWorker.STARTED -> start(URLDecoder.decode(words[2], UTF_8), Long.parseLong(words[1]));
@@ -126,6 +157,7 @@ public final class ArchiveRunner implements ArchiveJob.Listener {
                 }
             }
         }
+        return result != null || failure != null;
     }
 
     @Override

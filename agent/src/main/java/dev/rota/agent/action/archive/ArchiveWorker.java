@@ -7,10 +7,12 @@ import dev.rota.agent.exec.WorkerProcess;
 import dev.rota.agent.store.TreeSize;
 import dev.rota.archive.RawPath;
 import dev.rota.contract.protocol.StepCode;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.URLEncoder;
 
-/** The entry point of a worker process. It runs one job and reports on standard output, in lines of {@code TYPE WORD TEXT}. */
+/** The entry point of a worker process. It runs the jobs on its standard input, and reports on standard output, in lines of {@code TYPE WORD TEXT}. */
 public final class ArchiveWorker implements ArchiveJob.Listener {
     static final String STARTED = "started";
     static final String ADVANCED = "advanced";
@@ -28,11 +30,18 @@ public final class ArchiveWorker implements ArchiveJob.Listener {
 
     private ArchiveWorker() {}
 
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         WorkerProcess.endWithParent();
+        BufferedReader jobs = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+        for (String line = jobs.readLine(); line != null; line = jobs.readLine()) {
+            run(ArchiveJob.parse(line.split(" ", -1)));
+        }
+    }
+
+    private static void run(ArchiveJob job) throws InterruptedException {
         ArchiveWorker worker = new ArchiveWorker();
         try {
-            ArchiveJob.Result result = new ArchiveOperations(ArchiveJob.parse(arguments), worker, true).run();
+            ArchiveJob.Result result = new ArchiveOperations(job, worker, true).run();
             worker.flush();
             result.sizes()
                     .forEach((name, bytes) ->

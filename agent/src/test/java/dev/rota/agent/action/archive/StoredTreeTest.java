@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.exec.WorkerProcess;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.store.TreeSize;
 import dev.rota.contract.protocol.StepCode;
@@ -24,6 +25,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +46,11 @@ class StoredTreeTest {
     void onAReliableFileSystem() throws IOException, InterruptedException {
         assumeThat(Shell.run(dir, "stat -f -c %T .").strip()).isIn("ext2/ext3", "xfs", "btrfs", "zfs");
         store = new StoreBench(dir);
+    }
+
+    @AfterEach
+    void endTheWorker() {
+        WaitingWorker.take().ifPresent(WorkerProcess::kill);
     }
 
     @ParameterizedTest
@@ -227,6 +234,35 @@ class StoredTreeTest {
         store.values.putAll(Map.of("hop.backup", backup, "hop.restore", restore, "hop.id", hop));
         store.archiveTo(store.places.precopy());
         assertThat(Files.exists(store.places.precopy())).isEqualTo(runs);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theWorkerOfThePrecopyMakesTheBackupIfItStillRuns(boolean killed)
+            throws ActionFailure, IOException, InterruptedException {
+        largeFiles();
+        store.archiveTo(store.places.precopy());
+        List<ProcessHandle> waiting = workers();
+        assertThat(waiting).hasSize(1);
+        if (killed) {
+            waiting.get(0).destroyForcibly();
+            Shell.run(
+                    dir,
+                    "while [ -e /proc/%d ]; do sleep 0.05; done; sleep 0.1"
+                            .formatted(waiting.get(0).pid()));
+        }
+
+        store.backUp("h1");
+
+        assertThat(workers()).isEmpty();
+        assertRestores("h1");
+    }
+
+    private static List<ProcessHandle> workers() {
+        return ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().command().orElse("").endsWith("/java"))
+                .toList();
     }
 
     @Test
