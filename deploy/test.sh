@@ -159,6 +159,9 @@ if need_jdk; then
       check "acl and attr, for the tests of backups" "$install" "setfacl setfattr" acl attr
       ;;
   esac
+  if among core "$chosen"; then
+    check "xfsprogs and btrfs-progs, for the tests of clones" "$install" "mkfs.xfs mkfs.btrfs" xfsprogs btrfs-progs
+  fi
   if among soak "$chosen"; then
     check "Chromium, for the console" "$install" "chromium chromedriver" chromium chromium-driver
     [ -z "$lint" ] || start_builder
