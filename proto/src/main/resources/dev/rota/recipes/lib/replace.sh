@@ -191,9 +191,9 @@ restore_in_place() {
   fi
 }
 
-# merge_content NEW DIRECTORY: uses up NEW, which is partial. The agent's program renames what it can, and prints the other paths.
+# merge_content NEW DIRECTORY STORE: uses up NEW, which is partial. The agent's program renames what it can, and prints the other paths.
 merge_content() (
-  left=$(printf '%s\0' "$1" "$2" "$kept" "$skipped" "$pinned" | {
+  left=$(printf '%s\0' "$1" "$2" "$3" "$skipped" "$pinned" | {
     IFS=$newline && set -f
     # shellcheck disable=SC2086 # split at line ends
     exec ${ROTA_MERGE_PROGRAM:?is not set}
@@ -304,7 +304,7 @@ replace_path() (
   pinned=$mounted$newline$(printf '%s\n' "${replace_pinned:-}" | existing_within "$target")
   skipped=$({ mount_points ro && printf '%s\n' "${replace_skipped:-}" && snapshot_directories "$target"; } | existing_within "$target")
   if is_partial "$saved"; then
-    merge_content "$new" "$target"
+    merge_content "$new" "$target" "$kept"
   elif [ "$home" = "$target" ]; then
     skipped=$skipped$newline$(find_unskipped "$target" -name '.rota-replaced-*' -prune -print)
     keep_hard_links "$new" "$target"

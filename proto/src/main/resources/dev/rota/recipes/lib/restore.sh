@@ -19,6 +19,7 @@ keep_secret() {
 require_access() {
   # The exit status of the search is useless while files come and go.
   find / -prune -readable >/dev/null || { echo "error: cannot check access to $1: install GNU findutils"; exit 1; }
+  # shellcheck disable=SC2034 # find_unskipped reads it
   other=$(skipped=$(snapshot_directories "${1%/}")$newline${replace_skipped:-} && find_unskipped "${1%/}/" -name '.rota-replaced-*' -prune -o -name lost+found ! -readable -prune -o \( -type d ! \( -readable -writable -executable \) -o -type f ! -readable \) \
     -exec test -e {} \; -print -quit)
   [ ! -d "$1" ] || { [ -r "$1" ] && [ -w "$1" ] && [ -x "$1" ]; } || other=$1/
