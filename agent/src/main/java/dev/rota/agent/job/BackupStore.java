@@ -316,6 +316,13 @@ public final class BackupStore {
         }
     }
 
+    /** Deletes what a failed step has left in a backup's directory. A completed backup has a record, and stays. */
+    synchronized void discardIncomplete(Path directory) throws IOException {
+        if (Files.notExists(recordOf(directory)) && FileTrees.exists(directory)) {
+            remove(directory);
+        }
+    }
+
     private synchronized Backup record(RunStep order, Map<String, String> facts, Instant now) throws IOException {
         Backup made = Backup.newBuilder()
                 .setRollout(order.getId().getRolloutId())
@@ -405,7 +412,10 @@ public final class BackupStore {
     }
 
     private void remove(Backup b) throws IOException {
-        Path directory = places.backup(b.getHop(), b.getNode());
+        remove(places.backup(b.getHop(), b.getNode()));
+    }
+
+    private void remove(Path directory) throws IOException {
         FileTrees.delete(directory);
         Files.deleteIfExists(recordOf(directory));
         Path hop = directory.resolveSibling("").normalize();

@@ -159,6 +159,9 @@ public final class JobManager implements AutoCloseable {
                 start(e.getKey(), directory);
             }
         }
+        if (workers.isEmpty()) {
+            open.forEach((id, result) -> result.ifPresent(end -> discardFailedBackup(id, store.directory(id), end)));
+        }
         ReplacedDataLock.lockAll(contexts.places(), inUse);
     }
 
@@ -313,6 +316,7 @@ public final class JobManager implements AutoCloseable {
             StepResult result = new MessageRedactor(secrets.redactor()).redact(raw);
             record(directory, result);
             secrets.end();
+            discardFailedBackup(id, directory, result);
             synchronized (this) {
                 open.put(id, Optional.of(result));
             }
@@ -324,6 +328,18 @@ public final class JobManager implements AutoCloseable {
             synchronized (this) {
                 workers.remove(id);
             }
+        }
+    }
+
+    /** Follows the record of the result, because a step that is resumed needs the files of its earlier actions. */
+    private void discardFailedBackup(JobId id, JobDirectory directory, StepResult result) {
+        if (id.phase() != Phase.BACKUP || result.getOutcome() == StepOutcome.STEP_OUTCOME_DONE) {
+            return;
+        }
+        try {
+            backups.discardIncomplete(contexts.backup(directory.order()));
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn("the files of the failed step {} cannot be removed: {}", id, e.toString());
         }
     }
 
@@ -400,7 +416,8 @@ public final class JobManager implements AutoCloseable {
         }
         Step step = new Step(id.phase(), spec.get(), order, directory, context(about, directory, order), reporter);
         prefetcher.yieldTo(step.context().artifact());
-        if (id.phase() == Phase.BACKUP) {
+        // A step that is resumed may have recorded its own backup.
+        if (id.phase() == Phase.BACKUP && directory.progress().isEmpty()) {
             backups.discardEarlier(contexts.backup(order));
         }
         makeBackupDirectory(step.context(), step.spec(), contexts.backup(order));

@@ -201,6 +201,14 @@ class BackupStoreTest {
     }
 
     @Test
+    void aCompletedBackupIsNotDiscardedAsIncomplete() throws IOException {
+        BackupStore backups = new BackupStore(new DataLayout(data), 1);
+        Path archive = backUp(backups, "chat-1");
+        backups.discardIncomplete(archive.resolveSibling(""));
+        assertThat(archive).exists();
+    }
+
+    @Test
     void whatNobodyRecordedStays() throws IOException {
         BackupStore backups = new BackupStore(new DataLayout(data), 1);
         Path old = Files.createDirectories(data.resolve("backups/chat-0.1/n1"));

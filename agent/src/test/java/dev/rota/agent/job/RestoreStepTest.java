@@ -96,6 +96,26 @@ class RestoreStepTest {
     }
 
     @Test
+    void aFailedBackupLeavesNothingButTheCompletedOnes() throws IOException {
+        write("live/a", "old");
+        run("backup", order -> {});
+        recipe = """
+                  stop: {do: [{run: ["true"]}]}
+                  backup:
+                    do:
+                      - run: [sh, -c, 'echo half >"$0/dump"; exit 1', "${backup.dir}"]
+                      - archive: {paths: ["${backup.dir}/dump"], to: "${backup.dir}/b.tar.zst"}
+                """;
+
+        assertThat(run("backup", order -> order.putValues(Values.HOP_ID, "r1.2"))
+                        .getCode())
+                .isNotEmpty();
+
+        assertThat(dir.resolve("data/backups").toFile().list()).containsExactly("r1");
+        assertThat(dir.resolve("data/backups/r1/n1/b.tar.zst")).exists();
+    }
+
+    @Test
     void whatARestoreReplacesIsKept() throws IOException {
         Files.createLink(write("live/more/b", "old").resolveSibling("link"), write("live/files/a", "old"));
         write("live/config", "old");

@@ -529,7 +529,7 @@ public final class Dispatcher {
         if (step.back()) {
             b.setBackupHop(hopId(rollout));
         }
-        RollbackStepRequests.complete(b, state.get(), rollout, step, copies.apply(plan.cluster()));
+        RollbackStepRequests.complete(b, state.get(), rollout, step, recipes.apply(plan), copies.apply(plan.cluster()));
         if (step.key().phase().runsCommand()) {
             b.getCommandBuilder()
                     .setName(plan.options().commands().name(step.key().phase()))

@@ -1,7 +1,9 @@
 package dev.rota.coordinator.runtime.dispatch;
 
 import com.google.common.collect.Streams;
+import dev.rota.contract.action.PhaseSpec.On;
 import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.template.Values;
 import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.data.CopyPolicy;
@@ -20,6 +22,7 @@ import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.turn.ReplacedWrites;
 import dev.rota.wire.agent.v1.RunStep;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -37,9 +40,10 @@ final class RollbackStepRequests {
             CoordinatorState state,
             RolloutState rollout,
             Effect.RunStep step,
+            Optional<Recipe> recipe,
             Optional<CopyPolicy> copies) {
         Phase phase = step.key().phase();
-        order.setPruneBackups(endsBackup(rollout.plan(), phase));
+        order.setPruneBackups(prunesWithoutCleanup(rollout.plan(), recipe) && endsTurnWithBackup(rollout, step));
         Supplier<ClusterData> data = () -> DataRecords.of(state, rollout.plan().cluster());
         Stream<String> undone = rollout.plan().hops().stream()
                 .flatMap(hop -> hop.rollbackOf().stream())
@@ -84,10 +88,34 @@ final class RollbackStepRequests {
         }
     }
 
-    /** A backup runs no cleanup phase, which could remove the previous release, so its last step removes the old backups. */
-    private static boolean endsBackup(Plan plan, Phase phase) {
-        boolean undrains = plan.batches().stream().anyMatch(batch -> batch.has(Phase.UNDRAIN));
-        return plan.operation() instanceof Operation.Backup && phase == (undrains ? Phase.UNDRAIN : Phase.BACKUP);
+    /** These operations run no cleanup, which could remove the previous release. A recipe without that phase keeps its backups. */
+    private static boolean prunesWithoutCleanup(Plan plan, Optional<Recipe> recipe) {
+        boolean cleansUp =
+                recipe.filter(r -> r.phases().containsKey(Phase.CLEANUP)).isPresent();
+        return plan.operation() instanceof Operation.Backup || (plan.operation().keepsReleaseAndData() && cleansUp);
+    }
+
+    /** Whether this is the last of the recipe's steps on a node that the plan backs up, so that no outage waits for it. */
+    private static boolean endsTurnWithBackup(RolloutState rollout, Effect.RunStep step) {
+        String node = step.key().node();
+        List<Plan.Batch> batches = rollout.plan().batches();
+        boolean ownForwardStep = !step.back() && !step.undo() && step.executor().equals(node);
+        if (!ownForwardStep || rollout.batch() >= batches.size()) {
+            return false;
+        }
+        Optional<Phase> last = ownPhases(batches.get(rollout.batch()), node).reduce((earlier, later) -> later);
+        return last.equals(Optional.of(step.key().phase()))
+                && batches.subList(rollout.batch() + 1, batches.size()).stream()
+                        .allMatch(batch -> ownPhases(batch, node).findAny().isEmpty())
+                && batches.stream().flatMap(batch -> ownPhases(batch, node)).anyMatch(Phase.BACKUP::equals);
+    }
+
+    private static Stream<Phase> ownPhases(Plan.Batch batch, String node) {
+        return batch.lane(node).stream()
+                .flatMap(lane -> lane.steps().stream())
+                .filter(step -> step.acts() && step.on() == On.SELF && !step.undo())
+                .map(PlannedStep::phase)
+                .filter(phase -> !phase.copies() && !phase.runsCommand());
     }
 
     private static void addLaterBackups(

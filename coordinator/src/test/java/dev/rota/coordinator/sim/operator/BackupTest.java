@@ -97,6 +97,19 @@ class BackupTest {
                 });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"restore", "full-stop restore"})
+    void restartsRemoveTheirBackupsAndKeepWhatTheRollbackNeeds(String traits) {
+        RollbackCommandTest.after(traits, "up; settle" + "; rota restart shop --apply; settle".repeat(3), s -> {
+            assertThat(s.world().shop().servers())
+                    .allSatisfy(server -> assertThat(server.backups)
+                            .extracting(Server.Backup::hop)
+                            .containsExactly("shop-1.1", "shop-4.1"));
+            s.run("rota rollback shop --accept-loss", "settle");
+            assertThat(s.world().shop().servers()).allMatch(server -> server.running == 1);
+        });
+    }
+
     @Test
     void aStoppedServerIsNotStartedForItsBackup() {
         RollbackCommandTest.after(
