@@ -10,6 +10,7 @@ import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.SelfTest;
 import dev.rota.agent.job.StepTargets;
 import dev.rota.agent.job.rehearsal.RehearsalManager;
+import dev.rota.agent.job.store.BackupDirectory;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.agent.link.AgentIdentity;
 import dev.rota.agent.link.CoordinatorLink;
@@ -67,6 +68,7 @@ final class AgentProcess {
             subjects = subjects.keeping(Wiring.subjects(before, link.artifacts()));
         }
         this.contexts = subjects.product();
+        BackupDirectory.use(contexts.places(), settings.backupDirectory());
         this.jobs = new JobManager(
                 subjects,
                 terms,

@@ -9,6 +9,7 @@ import dev.rota.internal.CommandDefinition;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -24,6 +25,7 @@ import java.util.TreeMap;
  * @param earlier earlier revisions of both recipes that accept the configured parameters, with those parameters; and all revisions of the
  *     recipe with which Rota upgrades itself
  * @param keepBackups the number of hops whose backups are kept, at least 1
+ * @param backupDirectory this node's own directory below {@code backups.directory}
  * @param commands what scripts and plans may run on this node, by name
  * @param warnings settings that are valid but unsafe
  */
@@ -39,6 +41,7 @@ public record Settings(
         List<BoundRecipe> earlier,
         Limits limits,
         int keepBackups,
+        Optional<Path> backupDirectory,
         CopySettings copies,
         RehearsalSettings rehearsal,
         Map<String, CommandDefinition> commands,

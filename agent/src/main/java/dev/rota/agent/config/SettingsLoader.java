@@ -99,6 +99,10 @@ public final class SettingsLoader {
         Tls tls = tls(map.require("tls"), node, checks);
         Limits limits = map.get("limits").map(SettingsLoader::limits).orElse(DEFAULT_LIMITS);
         int keepBackups = map.get("backups").map(SettingsLoader::keepBackups).orElse(DEFAULT_KEEP);
+        Optional<Path> backupDirectory = map.get("backups")
+                .filter(YamlNode::isMap)
+                .flatMap(backups -> backups.map().get("directory"))
+                .map(directory -> backupDirectory(directory, data));
         CopySettings copies = copies(map, tls);
         RehearsalSettings rehearsal = rehearsal(map.get("rehearsal").map(YamlNode::map), tls);
         Map<String, CommandDefinition> commands =
@@ -151,6 +155,7 @@ public final class SettingsLoader {
                 List.copyOf(earlier),
                 limits,
                 keepBackups,
+                backupDirectory.map(directory -> directory.resolve(node)),
                 copies,
                 rehearsal,
                 commands,
@@ -268,8 +273,16 @@ public final class SettingsLoader {
 
     private static int keepBackups(YamlNode node) {
         YamlMap map = node.map();
-        map.allowOnly("keep", "secrets", "include");
+        map.allowOnly("keep", "directory", "secrets", "include");
         return map.get("keep").map(n -> n.integer(1, MAX_KEEP)).orElse(DEFAULT_KEEP);
+    }
+
+    private Path backupDirectory(YamlNode node, Path data) {
+        Path directory = path(node).normalize();
+        if (directory.startsWith(data.normalize())) {
+            node.problem("expected a directory outside the agent's data directory " + data);
+        }
+        return directory;
     }
 
     private CopySettings copies(YamlMap root, Tls tls) {

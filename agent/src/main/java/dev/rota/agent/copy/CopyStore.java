@@ -117,7 +117,7 @@ public final class CopyStore {
     /** Records the setup as it is before a rollout changes it. Returns the paths that were left out for their size. */
     public List<Path> captureSetup(StepContext step, String rollout, Deadline deadline)
             throws IOException, InterruptedException {
-        Path partial = fresh("setups.partial");
+        Path partial = fresh(directory.resolve("setups.partial"));
         List<Path> omitted = NodeSetup.capture(step, settings.setup(), partial.resolve(rollout), deadline);
         // The setup of an earlier rollout whose copy has failed is of another time, and is given up.
         FileTrees.delete(directory.resolve("setups"));
@@ -155,7 +155,7 @@ public final class CopyStore {
         if (!BackupVerifier.archives(source).containsKey(backup.getSha256())) {
             throw new IOException("its archive is not in " + source);
         }
-        Path tree = fresh("outgoing");
+        Path tree = fresh(staging("outgoing"));
         try {
             trees(progress).unpack(source, tree);
             Map<String, String> tags = CopyTags.of(backup, holder);
@@ -227,7 +227,7 @@ public final class CopyStore {
             return Optional.empty();
         }
         Snapshot snapshot = copy.get().snapshot();
-        Path tree = fresh("incoming");
+        Path tree = fresh(staging("incoming"));
         try {
             new DiskSpace(tree, context.diskFloorBytes()).require(Content.bytesIn(snapshot.tag(CopyTags.CONTENT)));
             restic.restore(snapshot, Optional.empty(), tree);
@@ -306,9 +306,15 @@ public final class CopyStore {
         return new ArchiveTrees(context.places().data(), context.diskFloorBytes(), progress);
     }
 
-    private Path fresh(String name) throws IOException {
-        DurableFiles.directories(directory, PosixFilePermissions.fromString("rwx------"));
-        FileTrees.delete(directory.resolve(name));
-        return Files.createDirectory(directory.resolve(name));
+    /** An unpacked backup belongs on the disk that the operator has chosen for backups. */
+    private Path staging(String name) {
+        DataLayout places = context.places();
+        return (places.backupsArePlaced() ? places.backups().resolve(".copies") : directory).resolve(name);
+    }
+
+    private static Path fresh(Path tree) throws IOException {
+        DurableFiles.directories(tree.resolveSibling(""));
+        FileTrees.delete(tree);
+        return Files.createDirectory(tree);
     }
 }

@@ -10,6 +10,7 @@ import dev.rota.agent.action.archive.Bulk;
 import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.agent.copy.CopyStore;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.job.store.BackupDirectory;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.contract.protocol.BackupResult;
 import dev.rota.contract.protocol.Phase;
@@ -29,6 +30,7 @@ import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
@@ -132,7 +134,7 @@ public final class BackupStore {
             return BackupInventory.newBuilder()
                     .addAllArchives(archives.stream().limit(MAX_INVENTORY).toList())
                     .addAllMounts(current)
-                    .setComplete(Files.notExists(places.backups()))
+                    .setComplete(Files.notExists(places.backups(), LinkOption.NOFOLLOW_LINKS))
                     .build();
         }
         return BackupInventory.newBuilder()
@@ -223,6 +225,10 @@ public final class BackupStore {
             }
             Backup original;
             try {
+                if (!Files.exists(directory.resolveSibling(""))) {
+                    // It may be a link to an earlier directory, whose disk is gone.
+                    Files.deleteIfExists(directory.resolveSibling(""));
+                }
                 original = copies.get()
                         .fetch(order.getCopy().getRepository(), sha256, directory, progress)
                         .orElseThrow(() -> local);
@@ -418,16 +424,7 @@ public final class BackupStore {
     private void remove(Path directory) throws IOException {
         FileTrees.delete(directory);
         Files.deleteIfExists(recordOf(directory));
-        Path hop = directory.resolveSibling("").normalize();
-        if (isEmpty(hop)) {
-            Files.deleteIfExists(hop);
-        }
-    }
-
-    private static boolean isEmpty(Path directory) throws IOException {
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
-            return !entries.iterator().hasNext();
-        }
+        BackupDirectory.removeIfEmpty(directory.resolveSibling(""));
     }
 
     private static Path recordOf(Path directory) {
@@ -437,7 +434,7 @@ public final class BackupStore {
     private List<Backup> recorded(List<String> problems) {
         List<Backup> all = new ArrayList<>();
         Path root = places.backups();
-        if (Files.notExists(root)) {
+        if (Files.notExists(root, LinkOption.NOFOLLOW_LINKS)) {
             return all;
         }
         try (DirectoryStream<Path> hops = Files.newDirectoryStream(root, Files::isDirectory)) {
@@ -449,7 +446,7 @@ public final class BackupStore {
                 }
             }
         } catch (IOException e) {
-            problems.add("the backups cannot be listed: " + e);
+            problems.add(places.missingBackups().orElse("the backups cannot be listed: " + e));
         }
         all.sort(NEWEST_FIRST);
         return all;

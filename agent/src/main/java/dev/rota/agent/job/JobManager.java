@@ -415,6 +415,10 @@ public final class JobManager implements AutoCloseable {
             return withoutWork(Verdict.failed(StepCode.RECIPE_MISMATCH, message, "", ""));
         }
         Step step = new Step(id.phase(), spec.get(), order, directory, context(about, directory, order), reporter);
+        Optional<String> missing = contexts.places().missingBackups();
+        if (missing.isPresent() && step.needsBackups()) {
+            return withoutWork(Verdict.failed(StepCode.BAD_PATH, missing.get(), "find the backups", ""));
+        }
         prefetcher.yieldTo(step.context().artifact());
         // A step that is resumed may have recorded its own backup.
         if (id.phase() == Phase.BACKUP && directory.progress().isEmpty()) {
@@ -438,7 +442,17 @@ public final class JobManager implements AutoCloseable {
             RunStep order,
             JobDirectory directory,
             StepContext context,
-            JobReporter reporter) {}
+            JobReporter reporter) {
+        boolean needsBackups() {
+            boolean checksForBackup = phase == Phase.CHECK
+                    && !order.getUndo()
+                    && !order.getValuesOrDefault(Values.HOP_BACKUP, "").isEmpty();
+            return checksForBackup
+                    || TemplateExpander.uses(spec, Values.BACKUP_DIR)
+                    || !order.getBackupSha256().isEmpty()
+                    || context.replaced().isPresent();
+        }
+    }
 
     private StepContext context(ContextFactory about, JobDirectory directory, RunStep order) throws IOException {
         StepContext context =

@@ -5,6 +5,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.job.store.BackupDirectory;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.ReplacedDataLock;
 import dev.rota.contract.text.Text;
@@ -176,9 +177,7 @@ final class ReplacedDataStore {
         }
         FileTrees.delete(directory);
         Files.deleteIfExists(recordOf(hop, node));
-        if (FileTrees.entriesIfAny(directory.resolveSibling("")).isEmpty()) {
-            Files.deleteIfExists(directory.resolveSibling(""));
-        }
+        BackupDirectory.removeIfEmpty(directory.resolveSibling(""));
     }
 
     /** A program can set any modification time, so the change time counts too, and a modification in the future does not. */
@@ -197,10 +196,14 @@ final class ReplacedDataStore {
     }
 
     /** A note for each process that has its working directory or an open file in the replaced data. */
-    private static List<String> users(List<Backup> kept) {
+    private static List<String> users(List<Backup> kept) throws IOException {
+        List<Path> real = new ArrayList<>();
+        for (Backup data : kept) {
+            real.add(FileTrees.realPath(Path.of(data.getPath())));
+        }
         return ProcessHandle.allProcesses()
                 .flatMap(process -> openPaths(process.pid()).stream()
-                        .filter(path -> kept.stream().anyMatch(data -> path.startsWith(data.getPath())))
+                        .filter(path -> real.stream().anyMatch(path::startsWith))
                         .limit(1)
                         .map(path -> "process " + process.pid()
                                 + process.info()

@@ -1,9 +1,11 @@
 package dev.rota.agent.action.api;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.Set;
 
 /** The paths inside the agent's data directory. */
@@ -103,7 +105,21 @@ public record DataLayout(Path data) {
         return Files.isSymbolicLink(backups());
     }
 
-    /** The directory for the copies of backups: restic's cache, the latest list, and what is being copied or fetched. */
+    /** What is wrong if the chosen directory of the backups is not there. */
+    public Optional<String> missingBackups() {
+        if (Files.isDirectory(backups())) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    "the directory of the backups, " + Files.readSymbolicLink(backups())
+                            + ", is missing: mount its disk. If it is new (backups.directory), create it and restart the agent");
+        } catch (IOException noLink) {
+            return Optional.empty();
+        }
+    }
+
+    /** The directory for the copies of backups: restic's cache, the latest list, and the node's setup. */
     public Path copies() {
         return data.resolve("copies");
     }

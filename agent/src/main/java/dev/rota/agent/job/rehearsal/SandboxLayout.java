@@ -66,6 +66,9 @@ record SandboxLayout(Scratch scratch, ContextFactory contexts, RehearsalSettings
         mount(sandbox, mounts);
         List<Path> hidden =
                 new ArrayList<>(List.of(contexts.places().data(), scratch.path().resolveSibling(""), COORDINATOR_DATA));
+        if (contexts.places().backupsArePlaced()) {
+            hidden.add(0, contexts.places().backups());
+        }
         hidden.addAll(settings.hidden());
         for (Path path : hidden) {
             sandbox.hide(path);
