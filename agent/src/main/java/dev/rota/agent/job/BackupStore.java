@@ -8,10 +8,12 @@ import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.archive.BackupVerifier;
 import dev.rota.agent.action.archive.Bulk;
 import dev.rota.agent.action.archive.RestoreLayout;
+import dev.rota.agent.action.archive.StoredPaths;
 import dev.rota.agent.copy.CopyStore;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.BackupDirectory;
 import dev.rota.agent.job.store.JobId;
+import dev.rota.agent.store.ClonePlaces;
 import dev.rota.contract.protocol.BackupResult;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.StepCode;
@@ -310,6 +312,7 @@ public final class BackupStore {
             Set<String> needed = new TreeSet<>(order.getKeepBackupsList());
             needed.add(order.getId().getRolloutId());
             prune(needed, now);
+            sweepClones();
         }
         return replacedData;
     }
@@ -317,7 +320,7 @@ public final class BackupStore {
     /** Deletes a completed backup that a step is about to repeat, because a recipe may reuse the dump that it finds. */
     synchronized void discardEarlier(Path directory) throws IOException {
         if (Files.exists(recordOf(directory))) {
-            FileTrees.delete(directory);
+            StoredPaths.discard(directory, places);
             Files.delete(recordOf(directory));
         }
     }
@@ -325,7 +328,8 @@ public final class BackupStore {
     /** Deletes what a failed step has left in a backup's directory. A completed backup has a record, and stays. */
     synchronized void discardIncomplete(Path directory) throws IOException {
         if (Files.notExists(recordOf(directory)) && FileTrees.exists(directory)) {
-            remove(directory);
+            StoredPaths.discard(directory, places);
+            BackupDirectory.removeIfEmpty(directory.resolveSibling(""));
         }
     }
 
@@ -383,6 +387,14 @@ public final class BackupStore {
         }
     }
 
+    private void sweepClones() {
+        try {
+            new ClonePlaces(places.backups()).sweep();
+        } catch (IOException e) {
+            LOG.warn("the clones of removed backups cannot be deleted: {}", e.toString());
+        }
+    }
+
     /** The directory with data that a hop has replaced. */
     public Optional<Path> replacedDirectory(String hop, String node) throws IOException {
         return replaced.find(hop, node);
@@ -400,6 +412,7 @@ public final class BackupStore {
         if (archive.isPresent()) {
             remove(archive.get());
             deleted.add(places.backup(hop, node));
+            sweepClones();
         }
         return deleted;
     }
@@ -418,10 +431,7 @@ public final class BackupStore {
     }
 
     private void remove(Backup b) throws IOException {
-        remove(places.backup(b.getHop(), b.getNode()));
-    }
-
-    private void remove(Path directory) throws IOException {
+        Path directory = places.backup(b.getHop(), b.getNode());
         FileTrees.delete(directory);
         Files.deleteIfExists(recordOf(directory));
         BackupDirectory.removeIfEmpty(directory.resolveSibling(""));

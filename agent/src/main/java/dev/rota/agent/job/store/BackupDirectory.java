@@ -135,6 +135,12 @@ public final class BackupDirectory {
     }
 
     private void linkHops(Path earlier) throws IOException {
+        for (Path link : FileTrees.entries(places.backups())) {
+            // Its hop was removed while another directory was in use.
+            if (Files.notExists(link) && Files.readSymbolicLink(link).startsWith(earlier)) {
+                Files.delete(link);
+            }
+        }
         for (Path hop : FileTrees.entries(earlier)) {
             if (!String.valueOf(hop.getFileName()).startsWith(".")) {
                 link(hop);
