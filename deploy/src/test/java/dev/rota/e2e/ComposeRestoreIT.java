@@ -48,8 +48,9 @@ class ComposeRestoreIT {
             prepare(site);
             String started = "docker inspect -f '{{.State.StartedAt}}' $(containers)";
             String before = site.sh(started);
-            site.sh("leave_free 220");
-            assertThat(site.rota(UPGRADE + "3.0", ENDED_BADLY)).contains("/srv/disk", "for the restored files");
+            site.sh("leave_free 190");
+            assertThat(site.rota(UPGRADE + "3.0", Scene.REFUSED))
+                    .contains("NO_ROOM", "/srv/disk", "for the restored files");
             assertThat(site.sh(started)).isEqualTo(before);
 
             // First no inode is left between two mounts, then no room for unpacking.

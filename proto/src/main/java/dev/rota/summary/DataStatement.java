@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 public final class DataStatement {
     private DataStatement() {}
 
-    /** One sentence for each kind of place that the plan has. */
+    /** One sentence for each kind of place that the plan has, and one on the sizes. */
     public static List<String> of(Plan plan) {
         return Stream.of(
                         sentence(
@@ -18,7 +18,8 @@ public final class DataStatement {
                         sentence("left alone: ", described(plan, "left")),
                         sentence("not the application's, and never touched: ", described(plan, "foreign")),
                         sentence("not covered by the backup: ", described(plan, "uncovered")),
-                        sentence("dropped by a turn: ", described(plan, "transient")))
+                        sentence("dropped by a turn: ", described(plan, "transient")),
+                        String.join("; ", plan.getRoomList()))
                 .filter(sentence -> !sentence.isEmpty())
                 .toList();
     }

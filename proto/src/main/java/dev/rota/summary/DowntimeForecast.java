@@ -50,8 +50,15 @@ public final class DowntimeForecast {
                 .filter(step -> step.getWhen().equals("stopped"))
                 .map(ManualStep::getId)
                 .toList();
+        boolean backupKnown =
+                lanes(outage).anyMatch(lane -> lane.getPhasesList().contains("backup") && lane.getEstimateMs() > 0);
+        String length = " of " + Durations.about(ms) + (stops.size() == 1 ? "" : " in total");
         return count
-                + (known ? " of " + Durations.about(ms) + (stops.size() == 1 ? "" : " in total") : " of unknown length")
+                + (known
+                        ? length
+                        : backupKnown
+                                ? length + " with the backup, plus the steps that have not been timed yet"
+                                : " of unknown length")
                 + (manual.isEmpty()
                         ? ""
                         : ", plus the manual " + (manual.size() == 1 ? "step " : "steps ") + String.join(", ", manual))

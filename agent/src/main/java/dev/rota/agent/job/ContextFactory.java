@@ -218,6 +218,7 @@ public record ContextFactory(
             artifact = Optional.of(ref);
         }
         if (order.getBack()) {
+            values.put(StepContext.ROLLS_BACK, "yes");
             // The release that was installed before Rota has no artifact.
             values.putIfAbsent(Values.ARTIFACT_FILE, "");
             values.putIfAbsent(Values.ARTIFACT_SHA256, "");

@@ -34,7 +34,9 @@ import dev.rota.contract.protocol.StepCode;
 import dev.rota.contract.template.Values;
 import dev.rota.file.DurableFiles;
 import dev.rota.internal.DaemonThreads;
+import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.EndWait;
+import dev.rota.wire.agent.v1.ListBackups;
 import dev.rota.wire.agent.v1.Prefetch;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepHistory;
@@ -594,6 +596,18 @@ public final class JobManager implements AutoCloseable {
 
     public ErrorLog errors() {
         return errors;
+    }
+
+    /** Answers with the backups, or with the room that a planned one needs. */
+    public BackupList list(ListBackups request) throws InterruptedException {
+        if (!request.hasRoomFor()) {
+            return backups.list(request);
+        }
+        RunStep order = request.getRoomFor();
+        return BackupList.newBuilder()
+                .setRequestId(request.getRequestId())
+                .setRoom(RoomCheck.planned(subjects.of(order.getRecipe(), order.getRecipeDigest()), order))
+                .build();
     }
 
     public BackupStore backups() {

@@ -6,13 +6,12 @@ import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.agent.action.archive.RoomEstimate;
-import dev.rota.agent.action.observe.ConditionEvaluator;
+import dev.rota.agent.action.observe.HopRoom;
 import dev.rota.agent.step.Verdict;
-import dev.rota.contract.action.ActionSpec;
-import dev.rota.contract.action.Work;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.StepCode;
 import dev.rota.contract.template.Values;
+import dev.rota.wire.agent.v1.Room;
 import dev.rota.wire.agent.v1.RunStep;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,6 +22,11 @@ import java.util.stream.Stream;
 record RoomCheck(RunStep order, Phase phase, StepContext context, Progress progress) {
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(5);
     private static final String TITLE = "there is room to back up and restore";
+
+    /** What the hop of a step that is only planned will need. */
+    static Room planned(ContextFactory contexts, RunStep order) throws InterruptedException {
+        return new HopRoom(contexts.step(order)).planned(HopRoom.FOR_PLANS);
+    }
 
     /** For a step that changes the node. */
     Optional<Verdict> beforeActions() throws InterruptedException {
@@ -63,7 +67,7 @@ record RoomCheck(RunStep order, Phase phase, StepContext context, Progress progr
         try {
             RoomEstimate room = new RoomEstimate(context, deadline());
             if (precedesBackup()) {
-                addBackups(room);
+                new HopRoom(context).addTo(room);
             }
             if (restores) {
                 room.addRestore(progress);
@@ -77,21 +81,6 @@ record RoomCheck(RunStep order, Phase phase, StepContext context, Progress progr
                 throw new InterruptedException(e.toString());
             }
             return Optional.of(Verdict.failed(StepCode.IO_ERROR, "cannot measure the data: " + e, TITLE, ""));
-        }
-    }
-
-    private void addBackups(RoomEstimate room) throws IOException, InterruptedException {
-        // A soft hop never restores shared data.
-        boolean withRollback = !order.getBack()
-                && !(context.recipe().clustering().dataShared()
-                        && order.getValuesOrDefault(Values.HOP_MODE, "").equals("soft"));
-        ConditionEvaluator conditions = new ConditionEvaluator(context);
-        for (ActionSpec action : new RestoreLayout(context).backupActions()) {
-            if (action.work() instanceof Work.Archive archive
-                    && (action.unless().isEmpty()
-                            || conditions.missing(action.unless(), deadline()).isPresent())) {
-                room.addBackup(archive, withRollback);
-            }
         }
     }
 

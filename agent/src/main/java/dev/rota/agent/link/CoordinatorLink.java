@@ -333,7 +333,7 @@ public final class CoordinatorLink implements JobListener, AutoCloseable {
             }
             case LIST_BACKUPS ->
                 list(() -> AgentMessage.newBuilder()
-                        .setBackups(steps.backups().list(message.getListBackups()))
+                        .setBackups(steps.list(message.getListBackups()))
                         .build());
             case LIST_MODULES ->
                 list(() -> AgentMessage.newBuilder()

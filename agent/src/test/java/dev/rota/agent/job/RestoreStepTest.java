@@ -1,19 +1,26 @@
 package dev.rota.agent.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.TestRecipes;
+import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.action.api.StepContext;
+import dev.rota.agent.action.observe.HopRoom;
+import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.contract.protocol.BackupResult;
 import dev.rota.contract.template.Values;
 import dev.rota.internal.ReplacedFacts;
+import dev.rota.wire.agent.v1.ListBackups;
+import dev.rota.wire.agent.v1.Room;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -29,6 +36,9 @@ class RestoreStepTest {
               backup: {do: [{archive: {paths: ["${root}/live/*"], to: "${backup.dir}/b.tar.zst"}}]}
             """;
     private static final String CHECK = "  check: {do: [{run: [\"true\"]}]}\n";
+    private static final String PRECOPY =
+            "  check: {do: [{archive: {paths: ['${root}/live/*'], to: '${backup.precopy}'}}]}\n";
+    private static final long NO_ROOM = 1L << 60;
     private static final Map<String, String> ROLLBACKS = Map.of(
             "none",
             "",
@@ -52,27 +62,79 @@ class RestoreStepTest {
     private int attempt;
 
     @ParameterizedTest
-    @CsvSource({
-        "none,70,yes,''",
-        "none,150,yes,DISK_FULL",
-        "direct,70,yes,DISK_FULL",
-        "direct,150,'',''",
-        "direct,40,yes,''",
-        "script,40,yes,DISK_FULL"
-    })
-    void anUpgradeNeedsRoomForWhatItsRollbackWrites(String rollback, int percent, String backup, String code)
-            throws IOException {
+    @CsvSource(delimiter = '|', textBlock = """
+            none   | yes | needs 3 MB for the backup and
+            direct | yes | needs 3 MB for the backup, 3 MB for the restored files and
+            script | yes | 3 MB for the backup that a rollback makes first, 3 MB for the unpacked backup and
+            direct | ''  | ''
+            """)
+    void anUpgradeNeedsRoomForWhatItsRollbackWrites(String rollback, String backup, String demand) throws IOException {
         recipe = BACKUP + CHECK + ROLLBACKS.get(rollback);
-        Files.createLink(dir.resolve("live/files/link"), sparse("live/files/large", percent));
-        assertThat(run("check", order -> order.putValues(Values.HOP_BACKUP, backup))
-                        .getCode())
-                .isEqualTo(code);
+        Files.createLink(dir.resolve("live/files/link"), write("live/files/large", "x".repeat(3 << 20)));
+        floor = NO_ROOM;
+        StepResult result = run("check", order -> order.putValues(Values.HOP_BACKUP, backup));
+        assertThat(result.getCode()).isEqualTo(demand.isEmpty() ? "" : "DISK_FULL");
+        assertThat(result.getMessage()).contains(demand);
+    }
+
+    @Test
+    void thePlanAndTheCheckMakeOneDemandForAStoredTree() throws IOException, InterruptedException {
+        recipe = BACKUP
+                + PRECOPY
+                + ROLLBACKS.get("script").replace("scratch\"}", "scratch\", against: [\"${root}/live/*\"]}");
+        write("live/files/large", "x".repeat(20 << 20));
+        Room fits = planned();
+        assertThat(fits.getShortage() + fits.getUnknown()).isEmpty();
+        assertThat(fits.getBytes()).isEqualTo(20 << 20);
+        assumeThat(fits.getCloned()).isFalse();
+        assertThat(fits.getNeeds()).startsWith("20.6 MB of the ");
+
+        floor = NO_ROOM;
+        String demand =
+                "needs 20 MB for the backup, 307.1 KB for files that change meanwhile, 307.1 KB for the unpacked backup and";
+        assertThat(planned().getShortage()).contains(demand, "backups.directory", "backups.keep");
+        assertThat(run("check", order -> order.putValues(Values.HOP_BACKUP, "yes"))
+                        .getMessage())
+                .contains(demand);
+
+        floor = 0;
+        run("backup", order -> {});
+        assertThat(planned().getNeeds()).matches("614.. KB of the .*");
+    }
+
+    @Test
+    void aMeasurementThatTakesTooLongLeavesTheSizeUnknown() throws InterruptedException {
+        String slow = BACKUP.replace("zst\"}}", "zst\"}, unless: [{run: [sleep, '30']}]}");
+        StepContext context = new ContextFactory(
+                        "n1",
+                        TestRecipes.withPhases(slow),
+                        Map.of("root", dir.toString()),
+                        RunAs.self(),
+                        new DataLayout(dir),
+                        (sha256, offset, limit, sink) -> {},
+                        0,
+                        0,
+                        Clock.systemUTC())
+                .observation();
+        assertThat(new HopRoom(context).planned(Duration.ofMillis(200)).getUnknown())
+                .contains("took more than");
+    }
+
+    private Room planned() throws IOException, InterruptedException {
+        try (Scene scene = new Scene(dir, TestRecipes.withPhases(recipe), Map.of("root", dir.toString()))) {
+            scene.diskFloorBytes = floor;
+            RunStep.Builder order = scene.order("check").toBuilder().putValues(Values.HOP_BACKUP, "yes");
+            return scene.jobs()
+                    .list(ListBackups.newBuilder().setRoomFor(order).build())
+                    .getRoom();
+        }
     }
 
     @Test
     void withoutPreparationsTheStopChecksUnlessItBelongsToTheRollback() throws IOException {
         recipe = BACKUP;
-        sparse("live/large", 150);
+        write("live/large", "x");
+        floor = NO_ROOM;
         Consumer<RunStep.Builder> hop = order -> order.putValues(Values.HOP_BACKUP, Values.STOPPED_BACKUP);
         assertThat(run("stop", hop).getCode()).isEqualTo("DISK_FULL");
         assertThat(dir.resolve("stopped")).doesNotExist();
@@ -177,12 +239,5 @@ class RestoreStepTest {
     private Path write(String name, String text) throws IOException {
         Files.createDirectories(dir.resolve(name).resolveSibling(""));
         return Files.writeString(dir.resolve(name), text);
-    }
-
-    private Path sparse(String name, int percentOfFreeSpace) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(write(name, "").toFile(), "rw")) {
-            file.setLength(DiskSpace.free(dir) / 100 * percentOfFreeSpace);
-        }
-        return dir.resolve(name);
     }
 }

@@ -67,6 +67,7 @@ import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.planning.PlannerFactory;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
+import dev.rota.coordinator.runtime.planning.RoomSurveys;
 import dev.rota.coordinator.runtime.planning.SelfUpgradePlans;
 import dev.rota.coordinator.runtime.quorum.MemberChanges;
 import dev.rota.coordinator.runtime.quorum.ReadBarrier;
@@ -249,6 +250,7 @@ public final class Coordinator implements AutoCloseable {
                                 planning.preconditions,
                                 core.clock)),
                 new ImageSurveys(observation.agentQueries, store),
+                new RoomSurveys(observation.agentQueries),
                 planning.preconditions,
                 new WindowBindings(core.state, observation.revisions),
                 planning.forecasts,

@@ -84,6 +84,7 @@ public enum RefusalCode {
     NO_REHEARSAL,
     NO_RELEASE,
     NO_ROLLOUT,
+    NO_ROOM,
     NO_RUN,
     NO_STEP,
     NO_SUCCESSOR,

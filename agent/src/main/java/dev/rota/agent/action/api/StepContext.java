@@ -51,6 +51,12 @@ public record StepContext(
     /** The value that is "yes" in a rollback which can fall back on the old release's last good configuration. */
     public static final String CONFIGURATION_KEPT = "configuration.kept";
 
+    /** The value that is "yes" in the steps of a rollback. */
+    public static final String ROLLS_BACK = "step.back";
+
+    /** Among a Compose service's records: a state directory with only the links to the mounts that the last survey has found. */
+    public static final String SURVEYED_STATE = "surveyed";
+
     /** A copy with one more value, or another one. */
     public StepContext with(String name, String value) {
         Map<String, String> all = new TreeMap<>(values.asMap());

@@ -4,6 +4,7 @@ import static dev.rota.agent.action.compose.host.ComposeFailure.refused;
 import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
 import static dev.rota.agent.action.compose.host.ServiceRecords.unchecked;
 
+import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.host.ServiceRecords;
@@ -14,6 +15,7 @@ import dev.rota.agent.action.compose.rule.ServiceKind;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.text.Digest;
 import dev.rota.file.DurableFiles;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -150,10 +152,32 @@ final class ServiceMounts {
                         .filter(mount -> skipped.contains(mount.source()))
                         .map(HostMount::entry)
                         .toList());
-        Path fresh = records.path("volumes.new");
+        writeLinks(records.path(LINKS), saved, skipped);
+        return saved;
+    }
+
+    /** Makes the same links for a plan's estimate of the room, without disturbing a backup or the recorded mounts. */
+    void linkForPlans(List<HostMount> saved, List<Path> skipped) {
+        ServiceRecords records = service.records();
+        String links = StepContext.SURVEYED_STATE + "/compose/" + LINKS;
+        boolean current = records.lines(links + LIST)
+                        .equals(saved.stream().map(HostMount::line).toList())
+                && records.lines(links + SKIP_LIST)
+                        .equals(skipped.stream().map(Path::toString).toList());
+        try {
+            if (!current) {
+                writeLinks(records.path(links), saved, skipped);
+            }
+        } catch (UncheckedIOException notWritable) {
+            // As on a full disk, or beside another survey. The phase check measures too.
+        }
+    }
+
+    private static void writeLinks(Path links, List<HostMount> saved, List<Path> skipped) {
+        Path fresh = links.resolveSibling("volumes.new");
         unchecked(() -> {
             FileTrees.delete(fresh);
-            DurableFiles.directory(fresh);
+            DurableFiles.directories(fresh);
             // An archive cannot be empty.
             Files.write(fresh.resolve(LIST), saved.stream().map(HostMount::line).toList());
             Files.write(
@@ -162,10 +186,9 @@ final class ServiceMounts {
             for (HostMount mount : saved) {
                 Files.createSymbolicLink(fresh.resolve(mount.entry()), mount.source());
             }
-            FileTrees.delete(records.path(LINKS));
-            return Files.move(fresh, records.path(LINKS));
+            FileTrees.delete(links);
+            return Files.move(fresh, links);
         });
-        return saved;
     }
 
     /** Prints the paths of the project's mounts that overlap a database service's on the host, or hold a database file. */

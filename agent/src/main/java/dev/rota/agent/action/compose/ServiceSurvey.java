@@ -121,6 +121,7 @@ final class ServiceSurvey {
     private void describeMounts() {
         List<HostMount> saved = mounts.saved(false);
         List<Path> skipped = mounts.skipped();
+        mounts.linkForPlans(saved, skipped);
         long end = System.nanoTime() + MEASURING.toNanos();
         long total = 0;
         for (int i = 0; i < saved.size(); i++) {

@@ -7,13 +7,11 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.OutputExpectations;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.archive.ArchiveAction;
-import dev.rota.agent.action.archive.TreeSizes;
 import dev.rota.agent.action.release.ReleaseDirectories;
 import dev.rota.agent.exec.PidFile;
 import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.file.FileTrees;
-import dev.rota.agent.store.TreeSize;
 import dev.rota.contract.action.Condition;
 import dev.rota.contract.template.Values;
 import dev.rota.contract.version.Version;
@@ -184,18 +182,14 @@ public final class ConditionEvaluator {
         Path backups = context.places().backups();
         List<String> paths = ArchiveAction.entries(c.paths());
         ArchiveAction.checkPaths(paths, backups);
-        long needed = 0;
-        for (String text : ArchiveAction.distinct(paths)) {
-            TreeSize size = TreeSizes.of(
-                    context, Path.of(text), paths.stream().map(Path::of).toList());
-            needed += size.cloned() ? 0 : size.unsavedBytes();
+        Optional<String> shortage = context.places().missingBackups();
+        if (shortage.isEmpty()) {
+            shortage = new HopRoom(context)
+                    .including(
+                            ArchiveAction.distinct(paths).stream().map(Path::of).toList())
+                    .shortage();
         }
-        long free = DiskSpace.free(backups);
-        return compared(
-                free - needed >= context.diskFloorBytes(),
-                "room at " + backups + " for a backup of up to " + size(needed) + " plus a reserve of "
-                        + size(context.diskFloorBytes()) + " (limits.disk_floor)",
-                size(free) + " free");
+        return new Answer(shortage.isEmpty(), shortage.orElse("found " + size(DiskSpace.free(backups)) + " free"));
     }
 
     /** A port counts as closed only if the connection is refused, because a timeout may be a network failure. */

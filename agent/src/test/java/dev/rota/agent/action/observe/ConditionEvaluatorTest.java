@@ -11,7 +11,6 @@ import dev.rota.agent.exec.Signals;
 import dev.rota.contract.action.Condition;
 import dev.rota.contract.action.Work;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -169,15 +168,11 @@ class ConditionEvaluatorTest {
         assertThat(bench.ask(both).holds()).isTrue();
         assertThat(bench.ask(both).found()).matches("found .*B free");
 
-        try (RandomAccessFile large =
-                new RandomAccessFile(dir.resolve("files/sparse").toFile(), "rw")) {
-            large.setLength(1L << 42);
-        }
-        assertThat(bench.ask(both)).satisfies(answer -> {
-            assertThat(answer.holds()).isFalse();
-            assertThat(answer.found())
-                    .startsWith("expected room at " + dir.resolve("data/backups") + " for a backup of up to 4 TB ");
-        });
+        assertThat(new Bench(dir, Optional.empty(), Bench.nowhere(), 1L << 60).ask(both))
+                .satisfies(answer -> {
+                    assertThat(answer.holds()).isFalse();
+                    assertThat(answer.found()).contains("needs 1 KB for the backup and");
+                });
     }
 
     /** The archive would be refused when no node runs any more. */

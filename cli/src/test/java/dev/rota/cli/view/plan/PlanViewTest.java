@@ -121,6 +121,8 @@ class PlanViewTest {
         plan.getBatchesBuilder(1).getLanesBuilder(0).clearEstimateMs();
         assertThat(summary(plan).lines())
                 .contains("  downtime     one outage of unknown length, plus the manual step m1");
+        plan.clearManual().addBatches(2, batch("n2", 4, "backup"));
+        assertThat(summary(plan)).contains("one outage of about 24s with the backup, plus the steps");
     }
 
     @ParameterizedTest

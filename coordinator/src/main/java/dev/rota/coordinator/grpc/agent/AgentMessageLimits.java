@@ -14,6 +14,7 @@ import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
+import dev.rota.wire.agent.v1.Room;
 import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepProgress;
@@ -163,6 +164,8 @@ final class AgentMessageLimits {
         count("backups.backups", list.getBackupsCount(), 200);
         texts("backups.problems", list.getProblemsList(), 20, 500);
         count("backups.replaced", list.getReplacedCount(), 200);
+        Room room = list.getRoom();
+        texts("backups.room", List.of(room.getNeeds(), room.getShortage(), room.getUnknown()), 3, 2000);
         count("backups.copies", list.getCopiesCount(), 200);
         texts("backups.copy_problems", List.of(list.getRepositoryProblem(), list.getCopyFailure()), 2, SENTENCE);
         list.getCopiesList()

@@ -11,6 +11,7 @@ import dev.rota.wire.agent.v1.ListBackups;
 import dev.rota.wire.agent.v1.ListModules;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.ReplacedDataResult;
+import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.TestAccountResult;
 import dev.rota.wire.agent.v1.UseReplacedData;
 import java.time.Duration;
@@ -19,13 +20,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /** Queries agents for their backups, modules and packages, and has them change their test accounts and replaced data. Thread-safe. */
 public final class AgentQueries {
     /** The timeout for listing backups. An agent of an older version may never respond. */
     private static final Duration FOR_BACKUPS = Duration.ofSeconds(5);
+
+    /** The agent measures for 10 seconds. */
+    private static final Duration FOR_ROOM = Duration.ofSeconds(13);
 
     /** The agent gives a repository 20 seconds. */
     private static final Duration FOR_COPIES = Duration.ofSeconds(25);
@@ -61,6 +67,24 @@ public final class AgentQueries {
                         .setListBackups(
                                 ListBackups.newBuilder().setRequestId(id).setRepository(repository))
                         .build());
+    }
+
+    /** Asks each node what the backup of its step's hop needs. Omits agents that do not respond in time. */
+    public CompletableFuture<SortedMap<String, BackupList>> room(
+            Collection<String> nodes, Function<String, RunStep> steps) {
+        SortedMap<String, BackupList> answers = new ConcurrentSkipListMap<>();
+        CompletableFuture<?>[] rounds = nodes.stream()
+                .map(node -> backups.ask(
+                                List.of(node),
+                                FOR_ROOM,
+                                id -> CoordinatorMessage.newBuilder()
+                                        .setListBackups(ListBackups.newBuilder()
+                                                .setRequestId(id)
+                                                .setRoomFor(steps.apply(node)))
+                                        .build())
+                        .thenAccept(answers::putAll))
+                .toArray(CompletableFuture<?>[]::new);
+        return CompletableFuture.allOf(rounds).thenApply(done -> answers);
     }
 
     /**

@@ -456,13 +456,19 @@ public final class Dispatcher {
         }
     }
 
-    private static RunStep earlyStage(Plan plan, PlannedHop hop, Plan.Member member) {
+    /** A step of a plan that has no rollout yet, without an artifact. */
+    public static RunStep ahead(Plan plan, PlannedHop hop, String node, Phase phase) {
         return RunStep.newBuilder()
-                .setId(StepCodec.id(new StepKey("ahead", member.node(), Phase.STAGE, 1)))
+                .setId(StepCodec.id(new StepKey("ahead", node, phase, 1)))
                 .setRecipe(plan.product())
                 .setRecipeDigest(plan.recipeDigest())
+                .putAllValues(hopValues(plan, hop, node))
+                .build();
+    }
+
+    private static RunStep earlyStage(Plan plan, PlannedHop hop, Plan.Member member) {
+        return ahead(plan, hop, member.node(), Phase.STAGE).toBuilder()
                 .setArtifact(StepCodec.artifact(hop.artifact()))
-                .putAllValues(hopValues(plan, hop, member.node()))
                 .build();
     }
 

@@ -72,6 +72,7 @@ public final class PlanCreation {
     private final ClusterObserver observer;
     private final Function<Recipe, PlannerFactory> planners;
     private final ImageSurveys images;
+    private final RoomSurveys room;
     private final PlanPreconditions preconditions;
     private final WindowBindings bindings;
     private final Forecasts forecasts;
@@ -88,6 +89,7 @@ public final class PlanCreation {
             ClusterObserver observer,
             Function<Recipe, PlannerFactory> planners,
             ImageSurveys images,
+            RoomSurveys room,
             PlanPreconditions preconditions,
             WindowBindings bindings,
             Forecasts forecasts,
@@ -102,6 +104,7 @@ public final class PlanCreation {
         this.observer = observer;
         this.planners = planners;
         this.images = images;
+        this.room = room;
         this.preconditions = preconditions;
         this.bindings = bindings;
         this.forecasts = forecasts;
@@ -128,6 +131,8 @@ public final class PlanCreation {
                                                     guarded -> Futures.unchecked(
                                                             () -> compute(cluster, request, guarded, seen, by)),
                                                     planning)
+                                            .thenCompose(
+                                                    plan -> room.measured(plan, revisions.product(cluster), planning))
                                             .thenCompose(this::withMetricWarnings)
                                             .thenCompose(tried -> proposer.submit(
                                                     () -> repeated(requestId),

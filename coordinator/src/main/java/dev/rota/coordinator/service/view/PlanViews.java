@@ -25,6 +25,7 @@ import dev.rota.coordinator.notes.Citation;
 import dev.rota.coordinator.plan.ComposeProject;
 import dev.rota.coordinator.plan.PlannedImages;
 import dev.rota.coordinator.plan.data.DataInventory;
+import dev.rota.coordinator.plan.data.PlannedRoom;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.DataPlace;
@@ -71,6 +72,7 @@ public final class PlanViews {
                         p.basis(),
                         key -> !PlannedImages.isEntry(key)
                                 && !ComposeProject.isDescription(key)
+                                && !PlannedRoom.isEntry(key)
                                 && !DataInventory.isEntry(key)))
                 .addAllImages(PlannedImages.of(p).stream()
                         .map(c -> ImageChange.newBuilder()
@@ -162,6 +164,7 @@ public final class PlanViews {
                                 .setAccepted(DataInventory.accepted(p).contains(place.name()))
                                 .build())
                         .toList())
+                .addAllRoom(PlannedRoom.sentences(p))
                 .addAllReplacedMounts(ComposeProject.replacedMounts(p))
                 .setFromInCatalogue(p.hops().get(0).rollbackPath().artifact().isPresent());
         p.evidence()

@@ -2,6 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import dev.rota.contract.template.Values;
 import dev.rota.coordinator.domain.inventory.GroupId;
+import dev.rota.wire.agent.v1.Room;
 import dev.rota.wire.agent.v1.RunStep;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +29,9 @@ final class Server {
 
     /** The places of data that its survey reports while it runs: their states by name. */
     final Map<String, String> places = new TreeMap<>();
+
+    /** What its agent measures for a plan; empty like an agent of release 1.3.0. */
+    Optional<Room> room = Optional.empty();
 
     /** Its role or shard. */
     GroupId place = GroupId.NONE;

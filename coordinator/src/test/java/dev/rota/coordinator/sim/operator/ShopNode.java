@@ -180,6 +180,7 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
     @Override
     public BackupList backups(ListBackups ask) {
         BackupList.Builder list = BackupList.newBuilder().setRequestId(ask.getRequestId());
+        server.room.filter(any -> ask.hasRoomFor()).ifPresent(list::setRoom);
         server.backups.forEach(b -> list.addBackupsBuilder(0)
                 .setRollout(b.rollout())
                 .setHop(b.hop())
