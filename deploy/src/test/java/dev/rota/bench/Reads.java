@@ -12,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 
 /** Times the first use of the commands and console pages that change no node, in a small and a large installation after an upgrade. */
 final class Reads implements Benchmark {
@@ -91,7 +93,8 @@ final class Reads implements Benchmark {
         });
     }
 
-    private static Map<String, Long> measure(Ground ground, int size, int singles) throws Exception {
+    private static Map<String, Long> measure(Ground ground, int size, int singles)
+            throws ExecutionException, IOException, InterruptedException, TimeoutException {
         Map<String, Object> web = Map.of("web", Map.of("listen", "127.0.0.1:0"));
         try (LargeCluster cluster = new LargeCluster(ground, size, singles, web)) {
             Operator operator = cluster.operator();

@@ -32,7 +32,7 @@ class HttpCallTest {
     private final List<String> request = new CopyOnWriteArrayList<>();
 
     private HttpCall.Response exchange(String method, String path, String response) throws IOException {
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var unused = CompletableFuture.runAsync(() -> answer(server, response));
             URI url = URI.create("http://127.0.0.1:" + server.getLocalPort() + path);
             return new HttpCall(method, url, Map.of(), ProxySettings.Route.DIRECT, LIMIT)

@@ -38,8 +38,8 @@ final class Stamps {
     }
 
     static String of(FileStatus found) {
-        return found.device() + ":" + found.inode() + ":" + found.changed().getEpochSecond() + ":"
-                + found.changed().getNano();
+        Instant changed = found.changed();
+        return found.device() + ":" + found.inode() + ":" + changed.getEpochSecond() + ":" + changed.getNano();
     }
 
     /** The stamp to record, or an empty one. Call it before reading the file: the first call for a file system syncs that. */

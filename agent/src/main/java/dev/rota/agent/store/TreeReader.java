@@ -65,6 +65,8 @@ public final class TreeReader {
     }
 
     /**
+     * Passes the entries on to a sink.
+     *
      * @param top the name of the tree in the backup
      * @param live the tree that the result will replace; it is compared only if it is the directory that was stored
      * @param wanted false for the entries to leave out, by their names in the backup
@@ -112,7 +114,7 @@ public final class TreeReader {
         Optional<FileStatus> found = status(file);
         Optional<List<Path>> entries = found.filter(FileStatus::isDirectory).flatMap(status -> entries(live, file));
         if (entry.kind() == Kind.DIRECTORY && entries.isPresent()) {
-            compareDirectory(index, entry, live, file, hasSameAttributes(entry, file, found.get()), entries.get());
+            compareDirectory(index, entry, live, hasSameAttributes(entry, file, found.get()), entries.get());
             return false;
         }
         boolean isTop = entry.name().equals(StoredEntry.TOP);
@@ -125,7 +127,7 @@ public final class TreeReader {
     }
 
     private void compareDirectory(
-            IndexReader index, StoredEntry directory, LiveTree live, Path path, boolean isSame, List<Path> entries)
+            IndexReader index, StoredEntry directory, LiveTree live, boolean isSame, List<Path> entries)
             throws IOException {
         withheld.addLast(directory);
         Map<String, Path> present = new HashMap<>();

@@ -43,7 +43,7 @@ public final class FilesBench {
     private String stable = "";
 
     @Parameters
-    private List<String> names = new ArrayList<>();
+    private final List<String> names = new ArrayList<>();
 
     private Instant agedAt = Instant.now();
 

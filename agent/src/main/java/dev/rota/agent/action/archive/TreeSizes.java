@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class TreeSizes {
     private TreeSizes() {}
 
-    /** @param archivePaths all paths of the archive, one of which may list what is left out */
+    /** Measures one of an archive's paths. Another of them may list what is left out. */
     public static TreeSize of(StepContext context, Path tree, List<Path> archivePaths)
             throws IOException, InterruptedException {
         if (!FileTrees.exists(FileTrees.realPath(tree))) {
