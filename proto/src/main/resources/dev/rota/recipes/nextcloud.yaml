@@ -234,7 +234,7 @@ phases:
       - title: the files and the database to back up are those of this installation
         when: {compose: ""}
         run: [sh, "${script.occ}", "${php}", "${root}", "${script.parameters}", "${data}", "${database}", "${database_name}"]
-        unless: [{run: [test, -z, "${hop.backup}"]}]
+        unless: [{run: [test, -z, "${hop.backup}${hop.restore}"]}]
       - title: the database can be dumped
         run: [sh, "${script.backups}", dumpable, "${database}", "${database_name}", "${database_password}"]
       - title: the database can be restored
@@ -274,7 +274,7 @@ phases:
       - title: the backup can be restored
         when: {compose: ""}
         run: [sh, "${script.backups}", check, "", "", "", "${reloads}/restored", "", "", "", "${root}/config", "${root}/themes", "${root}/apps", "${data}"]
-        unless: [{run: [test, -z, "${hop.backup}"]}]
+        unless: [{run: [test, -z, "${hop.backup}${hop.restore}"]}]
       - title: copy the release before the stop
         when: {compose: ""}
         run: [sh, "${script.prepare}", copy, "${state.dir}", "${root}", "${releases}/${release.version}/nextcloud", "${reloads}", "${data}", "${root}/config"]

@@ -234,7 +234,7 @@ phases:
       - title: the backup can be restored
         when: {compose: ""}
         run: [sh, "${script.backups}", check, "", "", "", "${work}/rota/restored", "", "", "${conf}", "${top}/seahub-data", "${search_index}", "${libraries}"]
-        unless: [{run: [sh, -c, '[ -z "$0" ] || [ "$1" = "soft minor-upgrade.sh" ]', "${hop.backup}", "${hop.mode} ${hop.migrations}"]}]
+        unless: [{run: [sh, -c, '[ -z "$0" ] || [ "$1" = "soft minor-upgrade.sh" ]', "${hop.backup}${hop.restore}", "${hop.mode} ${hop.migrations}"]}]
       - title: the new release has every upgrade script
         run:
           - sh

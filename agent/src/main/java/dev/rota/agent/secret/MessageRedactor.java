@@ -215,8 +215,14 @@ public final class MessageRedactor {
     }
 
     private BackupList redact(BackupList list) {
-        return list.toBuilder()
-                .clearBackups()
+        BackupList.Builder b = list.toBuilder();
+        if (list.hasRoom()) {
+            b.getRoomBuilder()
+                    .setNeeds(secrets.text(list.getRoom().getNeeds()))
+                    .setShortage(secrets.text(list.getRoom().getShortage()))
+                    .setUnknown(secrets.text(list.getRoom().getUnknown()));
+        }
+        return b.clearBackups()
                 .addAllBackups(list.getBackupsList().stream().map(this::redact).toList())
                 .clearReplaced()
                 .addAllReplaced(

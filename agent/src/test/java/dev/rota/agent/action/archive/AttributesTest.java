@@ -44,7 +44,7 @@ class AttributesTest {
             + Shell.quote(Path.of("../proto/src/main/resources/dev/rota/recipes")
                     .toAbsolutePath()
                     .toString())
-            + "; export ROTA_REPLACE_LIB=$recipes/lib/replace.sh; . \"$ROTA_REPLACE_LIB\"\n";
+            + "; export ROTA_SKIP_LIB=$recipes/lib/skip.sh ROTA_REPLACE_LIB=$recipes/lib/replace.sh; . \"$ROTA_REPLACE_LIB\"\n";
 
     @TempDir
     Path dir;

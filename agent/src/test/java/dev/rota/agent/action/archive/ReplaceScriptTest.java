@@ -19,6 +19,7 @@ class ReplaceScriptTest {
             + """
 
             export LC_ALL=C.UTF-8 ROTA_REPLACED_DIR=$PWD/agent/.rota-replaced-h-n ROTA_REPLACE_LIB=$recipes/lib/replace.sh
+            export ROTA_SKIP_LIB=$recipes/lib/skip.sh
             . "$ROTA_REPLACE_LIB"
             mkdir -p "$ROTA_REPLACED_DIR"
             first=$ROTA_REPLACED_DIR/1$PWD

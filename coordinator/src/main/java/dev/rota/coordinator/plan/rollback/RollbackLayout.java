@@ -306,11 +306,17 @@ final class RollbackLayout {
     private boolean wanted(String node, Phase phase) {
         return switch (phase) {
             case VERIFY -> true;
-            case STAGE, CHECK, BACKUP, DRAIN, LEAVE, INSTALL -> has(phase) && !leftOut(node, phase);
+            case STAGE, CHECK, DRAIN, LEAVE, INSTALL -> has(phase) && !leftOut(node, phase);
+            case BACKUP -> has(phase) && !leftOut(node, phase) && !backupOnlyAddsOutage(node);
             case RESTORE -> restored.contains(node);
             case MIGRATE -> reverted.contains(node);
             default -> has(phase);
         };
+    }
+
+    /** The restore keeps what it replaces, and the backup would be made after the stop too. */
+    private boolean backupOnlyAddsOutage(String node) {
+        return policy == RestorePolicy.MOVE_ASIDE && restored.contains(node) && recipe.backsUpStopped();
     }
 
     private boolean leftOut(String node, Phase phase) {

@@ -63,7 +63,8 @@ class DataInventoryTest {
             assertThat(s.output(rollback)).contains(ACCEPT);
             assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
 
-            s.run(ACCEPT, "leader killed", "sleep 30", rollback, "settle");
+            // The coordinator stays down for up to 41 seconds.
+            s.run(ACCEPT, "leader killed", "sleep 60", rollback, "settle");
             assertThat(s.rollouts()).containsExactly("shop-1 succeeded", "shop-2 succeeded");
         });
     }
