@@ -159,7 +159,7 @@ class ReplaceScriptTest {
                 root=$PWD/www/html/nextcloud
                 put old saved/config/config.php saved/data/private saved/dump/database.sql
                 put new $root/config/config.php $root/data/private
-                put 'require_dump() { :; }; database_restore() { :; }' database.sh
+                put 'require_dump() { :; }; database_keep() { :; }; database_restore() { :; }' database.sh
                 export ROTA_PREFIX=$recipes/nextcloud/prefix.sh ROTA_CONFIG=$root/config
                 ROTA_DATABASE_LIB=$PWD/database.sh ROTA_RESTORE_LIB=$recipes/lib/restore.sh \\
                   sh "$recipes/nextcloud/backups.sh" restore sqlite db secret "$PWD/saved" dump h n $root/config $root/data >/dev/null

@@ -33,6 +33,19 @@ class GuardedRestoreTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRollbackBacksUpDuringItsOutageOnlyIfItsRestoreOverwrites(boolean overwrites) {
+        Set<Trait> traits = EnumSet.of(Trait.STOPPED_BACKUP, Trait.FULL_STOP);
+        traits.addAll(overwrites ? OVERWRITES : MOVES);
+        Scripted.run(traits, s -> {
+            s.run(UPGRADE, "settle", ROLLBACK + " --apply", "settle");
+            assertThat(s.batches("restore")).isNotEmpty();
+            assertThat(s.batches("backup")).hasSize(overwrites ? 1 : 0);
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded", "shop-2 succeeded");
+        });
+    }
+
     @Test
     void aBackupThatWasFoundDamagedIsNotPlannedAgain() {
         Scripted.run(MOVES, s -> {
