@@ -30,11 +30,22 @@ public final class Holes {
     /** Adds the mark to the attributes of a file that has holes. */
     public static ExtendedAttributes mark(ExtendedAttributes attributes, Path file, long size) {
         long data = PinnedFile.dataBytes(file, size);
-        Map<String, String> values = unmarked(attributes.values());
+        Map<String, String> values = new TreeMap<>(attributes.values());
         if (data < size) {
             values.put(ATTRIBUTE, Long.toString(data));
         }
         return new ExtendedAttributes(values);
+    }
+
+    /** Sets the mark on the sparse files of a tree, for a program that saves attributes but no holes. */
+    public static void markAll(Path tree) throws IOException {
+        FileTrees.visit(tree, (file, found) -> {
+            if (found.isRegularFile() && PinnedFile.dataBytes(file, found.size()) < found.size()) {
+                var unused =
+                        mark(ExtendedAttributes.of(file), file, found.size()).applyTo(file);
+            }
+            return true;
+        });
     }
 
     public static Map<String, String> unmarked(Map<String, String> attributes) {

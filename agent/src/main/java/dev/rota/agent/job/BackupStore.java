@@ -482,6 +482,12 @@ public final class BackupStore {
     private static Backup asItIsNow(Backup b) {
         try {
             Path archive = Path.of(b.getPath());
+            Optional<Path> lost = Files.isRegularFile(archive) ? Bulk.missingClones(archive) : Optional.empty();
+            if (lost.isPresent()) {
+                return b.toBuilder()
+                        .setProblem("its clones in " + lost.get() + " are missing; check that their disk is mounted")
+                        .build();
+            }
             long size = Files.isRegularFile(archive) ? Bulk.sizeWith(archive) : -1;
             return size == b.getSizeBytes()
                     ? b

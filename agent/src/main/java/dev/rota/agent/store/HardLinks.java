@@ -19,6 +19,9 @@ final class HardLinks {
     /** By a file's first name in the index, the first of its names that was restored. */
     private final Map<String, String> restored = new HashMap<>();
 
+    /** By a live file that has several names, the file of the index that it was found to equal. */
+    private final Map<String, String> claimed = new HashMap<>();
+
     /** @param live the directory with which the tree is compared */
     HardLinks(StoredTree tree, Optional<Path> live) throws IOException {
         try (IndexReader index = tree.index()) {
@@ -49,6 +52,13 @@ final class HardLinks {
     /** Whether the names of this entry's file no longer lead to one live file. */
     boolean areSeparated(StoredEntry entry) {
         return separated.contains(firstName(entry));
+    }
+
+    /** Whether a live file may stay for this entry. It must not stay for two that were separate, as after a deduplication. */
+    boolean claim(StoredEntry entry, FileStatus found) {
+        return found.links() == 1
+                || claimed.computeIfAbsent(Stamps.of(found), file -> firstName(entry))
+                        .equals(firstName(entry));
     }
 
     /** Records that an entry is restored, and returns the name to link it to, if its file was restored before. */

@@ -31,7 +31,8 @@ public record StoredTree(Path directory, String sha256, long files, long bytes) 
     }
 
     private static String summary(Path directory) throws IOException {
-        return Files.isDirectory(directory)
+        // An agent that is not root cannot enter the replaced data that it has locked.
+        return Files.isRegularFile(directory.resolve(SUMMARY))
                 ? DurableFiles.readText(directory.resolve(SUMMARY)).orElse("").strip()
                 : "";
     }

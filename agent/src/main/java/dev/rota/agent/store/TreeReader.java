@@ -181,7 +181,10 @@ public final class TreeReader {
                             && RawPath.of(Files.readSymbolicLink(file)).bytes().equals(entry.target())
                             && hasSameAttributes(entry, file, found);
                 case FILE, HARD_LINK ->
-                    entry.resembles(found) && hasSameAttributes(entry, file, found) && hasSameContent(entry, file);
+                    entry.resembles(found)
+                            && hasSameAttributes(entry, file, found)
+                            && hasSameContent(entry, file)
+                            && links.claim(entry, found);
             };
         } catch (FileSystemException goneOrDamaged) {
             return false;

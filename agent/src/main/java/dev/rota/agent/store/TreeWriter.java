@@ -20,6 +20,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,6 +125,9 @@ final class TreeWriter {
                 throw e;
             }
             return Optional.empty();
+        } catch (AccessDeniedException e) {
+            // The exception may name the file by its descriptor.
+            throw (IOException) new AccessDeniedException(RawPath.of(file).toString()).initCause(e);
         } catch (FileSystemException e) {
             if (!FileTrees.isGone(file, e)) {
                 throw e;

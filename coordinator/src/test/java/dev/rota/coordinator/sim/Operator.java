@@ -57,7 +57,8 @@ final class Operator {
 
     private void decide(RolloutStatus status) {
         int abort = habits.abortPercent() * (status.waitsSince().isPresent() ? 4 : 1);
-        boolean toldToAbort = status instanceof RolloutStatus.Held && world.restored() && conflictShown();
+        boolean waits = status instanceof RolloutStatus.Held || status instanceof RolloutStatus.Paused;
+        boolean toldToAbort = waits && world.restored() && conflictShown();
         toldToAbort |= status instanceof RolloutStatus.WaitingForCalendar w
                 && w.sentence().contains("'rota rollouts abort ");
         if (!status.ended() && schedule.chance(toldToAbort ? 50 : abort)) {

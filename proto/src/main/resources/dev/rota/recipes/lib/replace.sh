@@ -4,6 +4,7 @@
 # that variable nothing is kept. The unpacked backup is only read, so an interrupted call can be repeated.
 # The caller may set these to real paths, one on each line:
 #   replace_skipped   paths that are not touched
+#   replace_unsaved   "# INODE BIRTH PATH" for each skipped path, as it was at the time of the backup
 #   replace_pinned    paths that keep their inode, because a container has mounted them
 #   replace_exposed   directories that a product or a web server sees
 #   replace_private   one directory that no web server publishes. Stores are then made in it or in the restored directory, and never
@@ -262,6 +263,7 @@ END
 )
 
 # keep_hard_links NEW DIRECTORY: an unchanged file stays the same file, because its other names may be outside the restore.
+# It does not stay for two files that the backup has separately.
 keep_hard_links() {
   # shellcheck disable=SC2016 # for the inner shell
   find_unskipped "$2" -type f -links +1 -exec sh -c 'top=$1; shift; for file; do
@@ -269,10 +271,28 @@ keep_hard_links() {
     [ -f "$new" ] && [ ! "$new" -ef "$file" ] && [ "$(stat -c "%f %u %g %s %Y" "$new")" = "$(stat -c "%f %u %g %s %Y" "$file")" ] &&
       [ "$(readlink -f "$new")" = "$new" ] && cmp -s "$new" "$file" || continue
     ! ls -ldq "$new" "$file" | grep -q "^..........+" || { acl=$(getfacl -cnp "$new") && [ "$acl" = "$(getfacl -cnp "$file")" ]; } || continue
+    claim=$0.claims/$(stat -c %d:%i "$file") inode=$(stat -c %i "$new")
+    [ -e "$claim" ] || { mkdir -p "$0.claims" && echo "$inode" >"$claim"; } || continue
+    [ "$(cat "$claim")" = "$inode" ] || continue
     cp --attributes-only --preserve=xattr "$new" "$file"
     ln -f "$file" "$new"
   done' "$1" "$2" {} +
 }
+
+# return_renamed DIRECTORY STORE: a skipped path that was renamed since the backup has just been moved aside, and no backup has it.
+return_renamed() (
+  printf '%s\n' "${replace_unsaved:-}" | while read -r mark inode birth path; do
+    case $mark$path in "#$1"/*) ;; *) continue ;; esac
+    [ "$(stat -c '%i %W' -- "$path" 2>/dev/null)" != "$inode $birth" ] || continue
+    # shellcheck disable=SC2016 # for the inner shell
+    moved=$(find "$2"/[0-9]* -xdev -inum "$inode" -exec sh -c '[ "$(stat -c %W "$1")" = "$0" ]' "$birth" {} \; -print -quit 2>/dev/null)
+    [ -n "$moved" ] || continue
+    if [ "$(readlink -m "${path%/*}")" != "${path%/*}" ] || ! mkdir -p "${path%/*}" || ! mv -T --backup=numbered -- "$moved" "$path"; then
+      echo "error: the skipped path $path was renamed since the backup, and is now in $moved: move it to a safe place" && exit 1
+    fi
+    restore_note "the skipped path $path was renamed since the backup, and has its earlier name again" || exit 1
+  done
+)
 
 # copy_saved OPTION SAVED COPY: without the lost+found of a file system, which only root can read.
 copy_saved() {
@@ -313,7 +333,7 @@ replace_path() (
     overwrite_file "$new" "$target"
   else
     move_in "$home" "$new"
-  fi && sync -f "$home/"
+  fi && return_renamed "$target" "$kept" && sync -f "$home/"
 )
 
 # existing_within DIRECTORY: filters a list of paths.

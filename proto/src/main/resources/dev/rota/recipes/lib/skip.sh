@@ -51,6 +51,7 @@ write_skip_list() (
   mkdir -p "${ROTA_SKIP_LIST%/*}" && partial=$(mktemp "$ROTA_SKIP_LIST.XXXXXX") || exit 1
   trap 'rm -f "$partial"' EXIT
   [ -z "$replace_skipped" ] || printf '%s\n' "$replace_skipped" >"$partial" || exit 1
+  printf '%s\n' "$replace_skipped" | xargs -r -d '\n' stat -c '# %i %W %n' -- >>"$partial" 2>/dev/null
   for directory; do
     if [ -d "$directory" ] && is_left_out "$directory"; then find "$(readlink -e "$directory")" -mindepth 1 -maxdepth 1 >>"$partial" || exit 1; fi
   done
@@ -61,6 +62,8 @@ write_skip_list() (
 skip_as_backup() {
   if [ -z "${ROTA_COMPOSE_SERVICE:-}" ] && [ -e "$1/.rota-skip" ]; then
     left_out=$(cat "$1/.rota-skip") || exit 1
+    # shellcheck disable=SC2034 # replace.sh reads it
+    replace_unsaved=$(printf '%s\n' "$left_out" | grep -a '^#')
     replace_skipped=$(printf '%s\n' "$replace_skipped" "$left_out" | grep -a '^/' | sort -u)
   fi
 }

@@ -76,7 +76,7 @@ public final class ArchiveAction implements Action<Work.Archive> {
         return isInABackup ? StoredPaths.among(paths, paths, context) : List.of();
     }
 
-    /** Returns what happened. A failure only makes the outage longer, and the backup reports it if it lasts. */
+    /** Returns what happened. A failure only makes the outage longer, except for an unreadable file, which would fail the backup too. */
     private static String precopy(Work.Archive work, Path directory, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
         List<String> named = entries(work.paths());
@@ -95,6 +95,9 @@ public final class ArchiveAction implements Action<Work.Archive> {
                 throw new InterruptedException(e.toString());
             }
             FileTrees.delete(directory);
+            if (e instanceof ActionFailure failure && failure.code() == StepCode.BAD_PATH) {
+                throw failure;
+            }
             return "warning: the files will be archived after the stop: " + e.getMessage();
         }
     }

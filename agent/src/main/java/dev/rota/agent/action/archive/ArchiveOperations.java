@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -89,6 +90,12 @@ final class ArchiveOperations {
         } catch (FileShrunkException e) {
             throw new ActionFailure(StepCode.CHANGED, String.valueOf(e.getMessage()));
         } catch (IOException e) {
+            if (e instanceof AccessDeniedException denied && job.operation() == ArchiveJob.Operation.PRECOPY) {
+                throw new ActionFailure(
+                        StepCode.BAD_PATH,
+                        "cannot archive " + denied.getFile()
+                                + ": the agent's user has no access to it; change its owner or mode, or move it away");
+            }
             if (DiskSpace.isFull(e)) {
                 throw new ActionFailure(StepCode.DISK_FULL, name() + ": " + e.getMessage());
             }

@@ -4,6 +4,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.file.Holes;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +49,7 @@ public final class ArchiveTrees {
             ArchiveJob.Result unpacked = ArchiveRunner.run(
                     new ArchiveJob(ArchiveJob.Operation.RESTORE, archive, List.of(into), sha256, data, diskFloorBytes),
                     progress);
+            Holes.markAll(into);
             unpacked.attributes().notes().forEach(note -> LOG.warn("in the copy of {}, {}", archive, note));
             Files.writeString(
                     files.resolve(name(archive) + BackupVerifier.COPY_OF),

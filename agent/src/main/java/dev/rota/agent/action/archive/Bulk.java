@@ -57,6 +57,17 @@ public record Bulk(String sha256) {
         return bytes;
     }
 
+    /** Where a link beside the archive leads, if nothing is there. */
+    public static Optional<Path> missingClones(Path archive) throws IOException {
+        for (Bulk bulk : of(archive)) {
+            Path part = bulk.beside(archive);
+            if (Files.isSymbolicLink(part) && Files.notExists(part)) {
+                return Optional.of(Files.readSymbolicLink(part));
+            }
+        }
+        return Optional.empty();
+    }
+
     RawPath listName() {
         return new RawPath(LIST + sha256);
     }

@@ -113,7 +113,7 @@ final class MountRestore {
                             .pair("omit", mount.entry() + "/" + mount.source().relativize(inner)));
             if (restoring && Files.isDirectory(mount.source())) {
                 restore.shell(
-                        restore.skipped, "unpack_beside", mount.source().toString(), purpose + "/" + mount.entry());
+                        restore.skipped, "", "unpack_beside", mount.source().toString(), purpose + "/" + mount.entry());
             }
         }
     }
@@ -181,11 +181,10 @@ final class MountRestore {
 
     private void replace(Path unpacked, List<HostMount> backedUp) {
         // What was skipped then is not in the backup.
-        Stream<Path> skippedThen = unchecked(() -> DurableFiles.readText(unpacked.resolve(ServiceMounts.SKIP_LIST)))
-                .orElse("")
-                .lines()
-                .filter(line -> !line.isEmpty())
-                .map(line -> HostFiles.real(Path.of(line)));
+        String skipList = unchecked(() -> DurableFiles.readText(unpacked.resolve(ServiceMounts.SKIP_LIST)))
+                .orElse("");
+        Stream<Path> skippedThen =
+                skipList.lines().filter(line -> line.startsWith("/")).map(line -> HostFiles.real(Path.of(line)));
         List<Path> untouched = Stream.concat(skipped.stream(), skippedThen).toList();
         for (HostMount mount : current) {
             // The backup has a directory that several services mount under the name of one of them.
@@ -206,6 +205,7 @@ final class MountRestore {
             } else {
                 shell(
                         untouched,
+                        skipList,
                         "replace_path",
                         contentOf(mount, saved.get(), unpacked).toString(),
                         mount.source().toString());
@@ -233,13 +233,15 @@ final class MountRestore {
     }
 
     private void note(HostMount mount, String reason) {
-        shell(List.of(), "restore_note", ImageSafety.printable(mount.name() + " was not restored" + reason));
+        shell(List.of(), "", "restore_note", ImageSafety.printable(mount.name() + " was not restored" + reason));
     }
 
-    private void shell(List<Path> untouched, String... words) {
+    private void shell(List<Path> untouched, String skipList, String... words) {
         Map<String, String> lists = Map.of(
                 "replace_skipped",
                 lines(untouched.stream()),
+                "replace_unsaved",
+                skipList,
                 "replace_pinned",
                 lines(others.runningMounts().stream().map(HostMount::source)),
                 "replace_exposed",

@@ -7,6 +7,7 @@ import static dev.rota.agent.action.compose.host.ServiceRecords.unchecked;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.HostFiles;
+import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.host.ServiceRecords;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.HostMount;
@@ -18,6 +19,7 @@ import dev.rota.file.DurableFiles;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -152,7 +154,7 @@ final class ServiceMounts {
                         .filter(mount -> skipped.contains(mount.source()))
                         .map(HostMount::entry)
                         .toList());
-        writeLinks(records.path(LINKS), saved, skipped);
+        writeLinks(records.path(LINKS), saved, skipList(skipped));
         return saved;
     }
 
@@ -166,23 +168,38 @@ final class ServiceMounts {
                         .equals(skipped.stream().map(Path::toString).toList());
         try {
             if (!current) {
-                writeLinks(records.path(links), saved, skipped);
+                writeLinks(
+                        records.path(links),
+                        saved,
+                        skipped.stream().map(Path::toString).toList());
             }
         } catch (UncheckedIOException notWritable) {
             // As on a full disk, or beside another survey. The phase check measures too.
         }
     }
 
-    private static void writeLinks(Path links, List<HostMount> saved, List<Path> skipped) {
+    /** The paths, and then the lines of {@code replace_unsaved} in {@code lib/replace.sh}. Java does not know a file's birth time. */
+    private List<String> skipList(List<Path> skipped) {
+        List<String> lines =
+                new ArrayList<>(skipped.stream().map(Path::toString).toList());
+        for (Path path : skipped) {
+            Programs.Answer identity =
+                    service.programs().run(List.of("stat", "-c", "# %i %W %n", "--", path.toString()));
+            if (identity.succeeded()) {
+                lines.add(identity.text().strip());
+            }
+        }
+        return lines;
+    }
+
+    private static void writeLinks(Path links, List<HostMount> saved, List<String> skipped) {
         Path fresh = links.resolveSibling("volumes.new");
         unchecked(() -> {
             FileTrees.delete(fresh);
             DurableFiles.directories(fresh);
             // An archive cannot be empty.
             Files.write(fresh.resolve(LIST), saved.stream().map(HostMount::line).toList());
-            Files.write(
-                    fresh.resolve(SKIP_LIST),
-                    skipped.stream().map(Path::toString).toList());
+            Files.write(fresh.resolve(SKIP_LIST), skipped);
             for (HostMount mount : saved) {
                 Files.createSymbolicLink(fresh.resolve(mount.entry()), mount.source());
             }

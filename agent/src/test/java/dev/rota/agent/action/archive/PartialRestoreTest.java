@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A restore of a stored tree touches only what differs, and keeps only that. */
 class PartialRestoreTest {
@@ -70,6 +71,23 @@ class PartialRestoreTest {
                 .isEqualTo(inodes);
         assertThat(Shell.run(replaced(), "find . -type f | sort"))
                 .isEqualTo("./1%1$s/in/a\n./1%1$s/in/added\n".formatted(store.files));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void separateFilesAreSeparateAgainAndRenamedSkippedOnesReturn(boolean partial)
+            throws ActionFailure, IOException, InterruptedException {
+        String unsaved = Shell.run(dir, """
+                ln -f files/in/a files/in/b; mkdir files/inner/films; echo only >files/inner/films/one
+                stat -c '# %i %W %n' "$(pwd -P)/files/inner/films"; mv files/inner files/renamed
+                """);
+        store.restore("h1", scratch, partial ? List.of(store.files.toString()) : List.of());
+
+        assertThat(Shell.run(dir, script("replace_unsaved=" + Shell.quote(unsaved))))
+                .contains("films was renamed");
+
+        assertThat(Shell.run(dir, "echo edited >files/in/a; cat files/in/b files/inner/films/one; ls files"))
+                .isEqualTo("old\nonly\nin\ninner\nsame\n");
     }
 
     @Test

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.rota.agent.action.api.ActionFailure;
+import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.WorkerProcess;
 import dev.rota.agent.file.FileTrees;
@@ -19,6 +20,7 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -293,6 +295,15 @@ class StoredTreeTest {
                 .isEqualTo("zeros\n");
         assertThat(TreeSizes.of(store.context(), store.files, List.of()).bytes())
                 .isLessThan(1100 << 10);
+
+        // restic fills the holes of a copy.
+        ArchiveTrees copies = new ArchiveTrees(dir, 0, new Progress(Instant::now, sample -> {}));
+        copies.unpack(store.places.backup("h1", "n1"), Files.createDirectory(dir.resolve("copy")));
+        Shell.run(dir, "cp -a --sparse=never copy fetched");
+        copies.pack(dir.resolve("fetched"), Files.createDirectories(store.places.backup("h2", "n1")));
+        assertRestores("h2");
+        assertThat(Shell.run(dir, "find restored -type f -printf '%f %k\\n' | awk '$2 > 100 { print $1 }'"))
+                .isEqualTo("zeros\n");
     }
 
     @ParameterizedTest

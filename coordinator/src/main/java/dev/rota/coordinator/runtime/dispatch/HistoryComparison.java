@@ -98,8 +98,10 @@ public final class HistoryComparison {
                 .collect(Collectors.toSet());
         for (int i = rollouts.size() - 1; i >= 0 && agent.historyAt().isPresent(); i--) {
             RolloutState r = rollouts.get(i);
+            // The preview of a remedy adds steps that have not run yet.
             List<StepRecord> ran = r.history().stream()
                     .filter(step -> step.executor().equals(node) && reported(step))
+                    .filter(step -> step.startedAt().isBefore(agent.historyAt().get()))
                     .toList();
             if (!ran.isEmpty()) {
                 StepRecord last = ran.get(ran.size() - 1);
