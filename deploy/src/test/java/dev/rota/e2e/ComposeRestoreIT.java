@@ -53,7 +53,7 @@ class ComposeRestoreIT {
                     .contains("NO_ROOM", "/srv/disk", "for the restored files");
             assertThat(site.sh(started)).isEqualTo(before);
 
-            // First no inode is left between two mounts, then no room for unpacking.
+            // First no inode is left between two mounts, then no room for unpacking a large file that differs.
             site.sh("rm $disk/filler; touch /srv/pause");
             site.sh("begin_failing_upgrade");
             site.awaitOn(FIRST, "[ -e /srv/paused ]");
@@ -63,7 +63,7 @@ class ComposeRestoreIT {
                     rm /srv/pause
                     """);
             assertThat(site.rota("rollouts watch tv", HELD)).contains("No space left");
-            site.sh("mount -o remount,nr_inodes=1m $disk; leave_free 215");
+            site.sh("mount -o remount,nr_inodes=1m $disk; touch $disk/data/large; leave_free 215");
             assertThat(site.retry("tv", HELD)).contains("limits.disk_floor");
             assertThat(site.sh("lost; rm $disk/filler")).isEmpty();
             site.retry("tv", ENDED_BADLY);
@@ -84,6 +84,7 @@ class ComposeRestoreIT {
                     sed -i 's,cache:/cache,&\\, /srv/extra:/extra,' compose.yaml
                     docker compose --progress quiet up -d
                     systemctl restart rota-agent
+                    touch $disk/data/large
                     leave_free 220
                     """);
             site.awaitOn(FIRST, "rota plan tv --rollback-of tv --accept-loss");
