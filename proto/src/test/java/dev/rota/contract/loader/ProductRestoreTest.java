@@ -87,6 +87,7 @@ class ProductRestoreTest {
         recipe.with("skip", top + "/" + skip);
         run(Phase.BACKUP, LIST);
         assertThat(Files.readAllLines(top.resolve("state/.rota-skip")))
+                .filteredOn(line -> !line.startsWith("#"))
                 .map(line -> top.relativize(Path.of(line)).toString())
                 .containsExactlyInAnyOrder(lines.split(" "));
     }
