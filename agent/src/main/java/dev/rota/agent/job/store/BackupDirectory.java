@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,7 +75,7 @@ public final class BackupDirectory {
         if (!known.contains(chosen)) {
             createIfMounted(chosen);
         }
-        if (before.map(known::add).orElse(false) | known.add(chosen)) {
+        if (known.addAll(Stream.concat(before.stream(), Stream.of(chosen)).toList())) {
             DurableFiles.write(record, known.stream().map(path -> path + "\n").collect(Collectors.joining()));
         }
         if (Files.isDirectory(places.backups(), NOFOLLOW_LINKS)) {
