@@ -77,7 +77,7 @@ final class Reads implements Benchmark {
     }
 
     @Override
-    public void run(Ground ground) throws Exception {
+    public void run(Ground ground) throws ExecutionException, IOException, InterruptedException, TimeoutException {
         Map<String, Long> small = measure(ground, SMALL, 0);
         Map<String, Long> large = measure(ground, LARGE, SINGLES);
         System.out.printf(
