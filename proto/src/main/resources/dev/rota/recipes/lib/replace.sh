@@ -275,7 +275,7 @@ keep_hard_links() {
     [ -e "$claim" ] || { mkdir -p "$0.claims" && echo "$inode" >"$claim"; } || continue
     [ "$(cat "$claim")" = "$inode" ] || continue
     cp --attributes-only --preserve=xattr "$new" "$file"
-    ln -f "$file" "$new"
+    touch -r "${new%/*}" "$0.claims/time" && ln -f "$file" "$new" && touch -m -r "$0.claims/time" "${new%/*}"
   done' "$1" "$2" {} +
 }
 

@@ -91,6 +91,19 @@ class PartialRestoreTest {
     }
 
     @Test
+    void aWholeRestoreThatKeepsAHardLinkRestoresTheTimeOfItsDirectory()
+            throws ActionFailure, IOException, InterruptedException {
+        Shell.run(dir, "ln files/in/a outside");
+        store.restore("h1", scratch, List.of());
+
+        replace("");
+
+        assertState(store.files, saved);
+        assertThat(Files.isSameFile(dir.resolve("outside"), store.files.resolve("in/a")))
+                .isTrue();
+    }
+
+    @Test
     void anotherDirectoryOfTheSameNameGetsEverything() throws ActionFailure, IOException, InterruptedException {
         Shell.run(dir, "mkdir other; cp -a files other");
         store.restore("h1", scratch, List.of(dir + "/other/files"));
