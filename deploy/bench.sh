@@ -61,11 +61,7 @@ case ${1:-} in
     sed -n '2,/^set/s/^#\( \|$\)//p' "$0"
     exit 0
     ;;
-<<<<<<< HEAD
-  targets | idle | backup | reuse | outage | copy | commits | notes | windows | agents | steps | scale | console | reads | failover | ejabberd | census | certificate | all)
-=======
-  targets | idle | backup | reuse | outage | files | copy | commits | notes | windows | agents | steps | scale | console | failover | ejabberd | census | certificate | all)
->>>>>>> dc83d4ed4 (wip)
+  targets | idle | backup | reuse | outage | files | copy | commits | notes | windows | agents | steps | scale | console | reads | failover | ejabberd | census | certificate | all)
     which=$1
     shift
     ;;
