@@ -35,7 +35,7 @@ import dev.rota.coordinator.plan.data.DataRules;
 import dev.rota.coordinator.plan.layout.CopyLayout;
 import dev.rota.coordinator.plan.layout.TurnCommandLayout;
 import dev.rota.coordinator.plan.maintenance.ConfigurationWarnings;
-import dev.rota.coordinator.plan.maintenance.HotFixWarnings;
+import dev.rota.coordinator.plan.maintenance.DroppedFixes;
 import dev.rota.coordinator.plan.upgrade.AddOnWarnings;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.check.ClusterChecks;
@@ -284,7 +284,7 @@ public final class PlanCreation {
             preconditions.hasCommands(laidOut);
         }
         Plan made = withUntested(
-                HotFixWarnings.added(ConfigurationWarnings.added(withCopies(laidOut), seen.nodes()), seen.nodes()),
+                DroppedFixes.recorded(ConfigurationWarnings.added(withCopies(laidOut), seen.nodes()), seen.nodes()),
                 recipe,
                 seen);
         PlanPreconditions.notReplaced(s, made);

@@ -22,6 +22,7 @@ import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.plan.PlannedMounts;
 import dev.rota.coordinator.plan.data.DataInventory;
+import dev.rota.coordinator.plan.maintenance.DroppedFixes;
 import dev.rota.coordinator.plan.rehearsal.RehearsalRules;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
@@ -261,6 +262,9 @@ final class PlanStaleness {
                                 .flatMap(o -> r.editedAgain(o).stream()))
                         .findFirst())
                 .or(() -> deletedBackup(plan, survey.report().nodes()))
+                .or(() -> Optional.of(DroppedFixes.since(plan, survey.report().nodes()))
+                        .filter(fixes -> !fixes.isEmpty())
+                        .map(fixes -> "it would drop hot fixes that it does not name: " + fixes.text()))
                 .or(() -> changed(plan, new PlannedMounts(plan, survey.report().nodes()).basis()))
                 .or(() -> DataInventory.uncoveredSince(plan, survey.report().nodes())
                         .map(place -> "a backup no longer covers all data: " + place.described()))

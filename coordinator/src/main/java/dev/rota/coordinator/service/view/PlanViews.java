@@ -26,6 +26,7 @@ import dev.rota.coordinator.plan.ComposeProject;
 import dev.rota.coordinator.plan.PlannedImages;
 import dev.rota.coordinator.plan.data.DataInventory;
 import dev.rota.coordinator.plan.data.PlannedRoom;
+import dev.rota.coordinator.plan.maintenance.DroppedFixes;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.DataPlace;
@@ -73,7 +74,8 @@ public final class PlanViews {
                         key -> !PlannedImages.isEntry(key)
                                 && !ComposeProject.isDescription(key)
                                 && !PlannedRoom.isEntry(key)
-                                && !DataInventory.isEntry(key)))
+                                && !DataInventory.isEntry(key)
+                                && !DroppedFixes.isEntry(key)))
                 .addAllImages(PlannedImages.of(p).stream()
                         .map(c -> ImageChange.newBuilder()
                                 .setNode(c.node())

@@ -14,7 +14,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
 import dev.rota.coordinator.history.ConfirmedSteps;
-import dev.rota.coordinator.plan.maintenance.HotFixWarnings;
+import dev.rota.coordinator.plan.maintenance.DroppedFixes;
 import dev.rota.coordinator.rollout.state.Event;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.util.List;
@@ -106,10 +106,10 @@ class UpgradeQuestionsTest {
     void anUpgradeNamesTheHotFixesThatItDrops() {
         Situation shop = shop();
         Map<String, NodeObservation> seen = new TreeMap<>(shop.inputs().observations());
-        assertThat(HotFixWarnings.added(shop.plan(), seen).evidence().warnings())
+        assertThat(DroppedFixes.recorded(shop.plan(), seen).evidence().warnings())
                 .isEmpty();
         seen.computeIfPresent("n2", (node, o) -> o.withHotFixes(List.of(new HotFix("carts", "abcd", false))));
-        assertThat(HotFixWarnings.added(shop.plan(), seen).evidence().warnings())
+        assertThat(DroppedFixes.recorded(shop.plan(), seen).evidence().warnings())
                 .singleElement()
                 .asString()
                 .contains("carts on n2");
