@@ -5,6 +5,7 @@ import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.recipe.ComposeProducts;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
+import dev.rota.wire.operator.v1.DroppedFix;
 import dev.rota.wire.operator.v1.FailurePolicy;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.ImageChange;
@@ -14,6 +15,7 @@ import dev.rota.wire.operator.v1.PlannedGroup;
 import dev.rota.wire.operator.v1.PlannedNeighbour;
 import dev.rota.wire.operator.v1.Undo;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -142,6 +144,21 @@ public final class PlanSummary {
         }
         warnings.addAll(plan.getWarningsList());
         return warnings.stream().distinct().toList();
+    }
+
+    /** What the question whether to apply these plans adds about the hot fixes that they drop; usually nothing. */
+    public static String droppedFixes(Collection<Plan> plans) {
+        List<String> modules = plans.stream()
+                .flatMap(plan -> plan.getDroppedFixesList().stream())
+                .map(DroppedFix::getModule)
+                .distinct()
+                .toList();
+        if (modules.isEmpty()) {
+            return "";
+        }
+        return modules.size() == 1
+                ? ", and drop the hot fix of " + modules.get(0)
+                : ", and drop the hot fixes of " + modules.size() + " modules";
     }
 
     /** The availability limits as node counts, each with the requested percentage, if any. */

@@ -164,6 +164,7 @@ public final class MessageRedactor {
             b.getConfigurationBuilder()
                     .setDigest(secrets.name(c.getDigest()))
                     .setActivation(secrets.name(c.getActivation()))
+                    .setUndoableRollout(secrets.name(c.getUndoableRollout()))
                     .setError(secrets.text(c.getError()))
                     .clearFiles()
                     .putAllFiles(entries(c.getFilesMap(), (path, digest) -> secrets.name(digest)))

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.history.RolloutNotices;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -71,6 +72,11 @@ public final class RolloutDescriptions {
     }
 
     public static String finished(RolloutState r) {
+        return outcome(r)
+                + RolloutNotices.droppedFixes(r).map(notice -> "; " + notice).orElse("");
+    }
+
+    private static String outcome(RolloutState r) {
         String what = does(r.plan());
         if (r.status() instanceof RolloutStatus.Aborted a) {
             return what + " was aborted by " + a.by() + "; " + out(r);

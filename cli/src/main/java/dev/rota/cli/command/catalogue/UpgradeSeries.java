@@ -8,6 +8,7 @@ import dev.rota.cli.view.catalogue.SeriesView;
 import dev.rota.cli.view.catalogue.SourcesView;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.ClusterReleases;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.ReleaseChecks;
@@ -81,10 +82,10 @@ public final class UpgradeSeries {
             }
             ExitCode answer = confirmed || plans.isEmpty() || isCutShort()
                     ? ExitCode.DONE
-                    : context.confirm(
-                            plans.size() == 1
-                                    ? "Apply this plan?"
-                                    : "Apply these " + plans.size() + " plans, one after the other?");
+                    : context.confirm((plans.size() == 1
+                                    ? "Apply this plan"
+                                    : "Apply these " + plans.size() + " plans, one after the other")
+                            + PlanSummary.droppedFixes(plans.values()) + "?");
             results.getUpgradesBuilderList().stream()
                     .filter(result -> plans.containsKey(result.getCluster()))
                     .forEach(result -> apply(result, answer));

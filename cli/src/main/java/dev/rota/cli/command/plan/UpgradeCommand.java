@@ -20,6 +20,7 @@ import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.option.PlanFlags;
 import dev.rota.option.PlanKind;
 import dev.rota.option.PlanOption;
+import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Hop;
@@ -32,6 +33,7 @@ import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.Status;
 import dev.rota.wire.operator.v1.UpgradeResult;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +91,8 @@ public final class UpgradeCommand extends RemoteCommand {
     boolean yes;
 
     @ArgGroup
-    @Nullable ArtifactOptions source;
+    @Nullable
+    ArtifactOptions source;
 
     @Mixin
     UploadOptions upload = new UploadOptions();
@@ -305,7 +308,7 @@ public final class UpgradeCommand extends RemoteCommand {
     /** Returns {@code DONE} if the operator confirms, otherwise the command's exit code. */
     private ExitCode confirm(Plan plan) {
         Console console = context().console();
-        ExitCode exitCode = context().confirm("Apply this plan?");
+        ExitCode exitCode = context().confirm("Apply this plan" + PlanSummary.droppedFixes(List.of(plan)) + "?");
         if (exitCode == ExitCode.DONE) {
             return exitCode;
         }

@@ -152,6 +152,11 @@ public record Plan(
         return operation.rollbackOf();
     }
 
+    /** The command that undoes the rollout of an upgrade, a reload or a reconfiguration. */
+    public String undoCommand(String rollout) {
+        return "rota rollback " + cluster + " --of " + rollout;
+    }
+
     /** Whether it is a rollback that begins by restoring backups, and so replaces whatever state the nodes are in. */
     public boolean restoresBackups() {
         return operation instanceof Operation.Rollback

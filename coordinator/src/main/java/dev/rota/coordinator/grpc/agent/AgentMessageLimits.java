@@ -155,7 +155,7 @@ final class AgentMessageLimits {
                 c.getPendingList(),
                 c.getProblemsList(),
                 c.getExpiriesList(),
-                List.of(c.getDigest(), c.getError()))) {
+                List.of(c.getDigest(), c.getError(), c.getUndoableRollout()))) {
             texts("observation.configuration", texts, 1500, VALUE);
         }
     }

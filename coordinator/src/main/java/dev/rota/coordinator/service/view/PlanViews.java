@@ -30,6 +30,7 @@ import dev.rota.coordinator.plan.maintenance.DroppedFixes;
 import dev.rota.coordinator.plan.upgrade.RollbackFeasibility;
 import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.DataPlace;
+import dev.rota.wire.operator.v1.DroppedFix;
 import dev.rota.wire.operator.v1.Gate;
 import dev.rota.wire.operator.v1.ImageChange;
 import dev.rota.wire.operator.v1.Lane;
@@ -82,6 +83,12 @@ public final class PlanViews {
                                 .setService(c.service())
                                 .setFrom(c.from())
                                 .setTo(c.to())
+                                .build())
+                        .toList())
+                .addAllDroppedFixes(DroppedFixes.of(p).fixes().stream()
+                        .map(fix -> DroppedFix.newBuilder()
+                                .setModule(fix.module())
+                                .setNode(fix.node())
                                 .build())
                         .toList())
                 .setOperation(p.operation().label())
