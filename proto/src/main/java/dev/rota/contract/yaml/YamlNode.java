@@ -113,9 +113,9 @@ public final class YamlNode {
         return words[0];
     }
 
-    /** A whole number within bounds, both included; default {@code min}. */
+    /** A whole number within bounds, both included, also in quotes, as templates write it; default {@code min}. */
     public int integer(int min, int max) {
-        return plain().filter(t -> t.matches("-?\\d{1,18}"))
+        return text().filter(t -> t.matches("-?\\d{1,18}"))
                 .map(Long::valueOf)
                 .filter(n -> min <= n && n <= max)
                 .map(Long::intValue)
@@ -123,9 +123,9 @@ public final class YamlNode {
                 .orElse(min);
     }
 
-    /** {@code true} or {@code false}, in any case; default {@code false}. */
+    /** {@code true} or {@code false}, in any case and also in quotes; default {@code false}. */
     public boolean bool() {
-        return plain().filter(t -> t.equalsIgnoreCase("true") || t.equalsIgnoreCase("false"))
+        return text().filter(t -> t.equalsIgnoreCase("true") || t.equalsIgnoreCase("false"))
                 .map(Boolean::valueOf)
                 .or(() -> expected("true or false"))
                 .orElse(false);
@@ -186,10 +186,6 @@ public final class YamlNode {
                         && !(scalar.plain() && scalar.text().isEmpty())
                 ? Optional.of(scalar.text())
                 : Optional.empty();
-    }
-
-    private Optional<String> plain() {
-        return content instanceof Scalar scalar && scalar.plain() ? text() : Optional.empty();
     }
 
     private <T> Optional<T> expected(String what) {

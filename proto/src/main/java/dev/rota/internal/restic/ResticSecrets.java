@@ -20,8 +20,11 @@ public record ResticSecrets(Path file, Map<String, String> variables) {
     public static final Path DEFAULT_FILE = Path.of("/etc/rota/restic.env");
 
     private static final int MAX_BYTES = 64 << 10;
+    /** Nothing that a shell takes for an operator or expands: a tilde at the start or after a colon, or braces with a list or range. */
+    private static final String UNQUOTED = "(?!~|\\S*:~|\\S*\\{\\S*(?:,|\\.\\.))([^\\s'\"$`\\\\;&|<>()]*)";
+
     private static final Pattern ASSIGNMENT = Pattern.compile(
-            "(?:export\\s+)?([A-Za-z_]\\w*)=(?:'([^']*)'|\"([^\"$`\\\\]*)\"|([^\\s'\"$`\\\\]*))(?:\\s+#.*)?");
+            "(?:export\\s+)?([A-Za-z_]\\w*)=(?:'([^']*)'|\"([^\"$`\\\\]*)\"|" + UNQUOTED + ")(?:\\s+#.*)?");
     private static final Pattern SECRET_NAME = Pattern.compile(".*(PASSWORD|SECRET|SECRET_ACCESS_KEY|TOKEN|_KEY|_SAS)");
     private static final Pattern URL_PASSWORD = Pattern.compile("//[^/:@]*:([^/]*)@");
 
@@ -55,7 +58,7 @@ public record ResticSecrets(Path file, Map<String, String> variables) {
             } else if (!lines.get(i).isEmpty() && !lines.get(i).startsWith("#")) {
                 throw new IOException(
                         file + ":" + (i + 1)
-                                + ": expected NAME=VALUE; variables are not expanded, and a value with spaces or special characters needs single quotes");
+                                + ": expected NAME=VALUE; variables and ~ are not expanded, and a value with spaces or special characters needs single quotes");
             }
         }
         if (Stream.of("RESTIC_PASSWORD", "RESTIC_PASSWORD_FILE", "RESTIC_PASSWORD_COMMAND")

@@ -96,7 +96,7 @@ class YamlDocumentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"x", "1.5", "\"5\"", "0", "11", "99999999999999999999", "[5]"})
+    @ValueSource(strings = {"x", "1.5", "\"500\"", "0", "11", "99999999999999999999", "[5]"})
     void aNumberOutsideItsBoundsIsAProblem(String text) {
         assertThat(problemsOf("n: " + text, map -> map.require("n").integer(1, 10)))
                 .singleElement()
@@ -111,7 +111,7 @@ class YamlDocumentTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"yes", "on", "\"true\"", "1"})
+    @ValueSource(strings = {"yes", "on", "\"yes\"", "1"})
     void onlyTrueAndFalseAreSwitches(String text) {
         assertThat(problemsOf(
                         "n: " + text, map -> assertThat(map.require("n").bool()).isFalse()))
@@ -234,9 +234,19 @@ class YamlDocumentTest {
         assertThat(problemsOf("a: !!str 5\nb: !!int 5", map -> {
                     assertThat(map.require("a").string()).isEqualTo("5");
                     assertThat(map.require("b").integer(1, 9)).isEqualTo(5);
-                    map.require("a").integer(1, 9);
+                    map.require("a").integer(1, 4);
                 }))
-                .containsExactly("f.yaml:1:4: expected a whole number from 1 to 9, found the quoted text '5'");
+                .containsExactly("f.yaml:1:4: expected a whole number from 1 to 4, found the quoted text '5'");
+    }
+
+    @Test
+    void numbersAndSwitchesMayBeQuoted() {
+        assertThat(problemsOf("a: \"14\"\nb: 'True'\nc: \"false\"", map -> {
+                    assertThat(map.require("a").integer(1, 99)).isEqualTo(14);
+                    assertThat(map.require("b").bool()).isTrue();
+                    assertThat(map.require("c").bool()).isFalse();
+                }))
+                .isEmpty();
     }
 
     @Test

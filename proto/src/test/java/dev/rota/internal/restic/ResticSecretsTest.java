@@ -34,6 +34,15 @@ class ResticSecretsTest {
             strings = {
                 "RESTIC_PASSWORD=hunter two",
                 "RESTIC_PASSWORD=hunter$2",
+                "RESTIC_PASSWORD=hunter;2",
+                "RESTIC_PASSWORD=hunter&2",
+                "RESTIC_PASSWORD=hunter|2",
+                "RESTIC_PASSWORD=hunter>2",
+                "RESTIC_PASSWORD=hunter<2",
+                "RESTIC_PASSWORD=hunter(2)",
+                "RESTIC_PASSWORD_FILE=~/hunter",
+                "RESTIC_PASSWORD=hunter:~",
+                "export RESTIC_PASSWORD=hunter{1,2}",
                 "RESTIC_PASSWORD = hunter",
                 "hunter",
                 "RESTIC_PASSWORD='hunter",
@@ -44,6 +53,12 @@ class ResticSecretsTest {
         assertThatThrownBy(() -> read(text, "rw-------"))
                 .isInstanceOf(IOException.class)
                 .hasMessageNotContaining("hunter");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a~b", "s3:https://host/a?b=c#d", "a+b/c==", "a*[b]!%^@,{c}"})
+    void whatAShellLeavesAloneNeedsNoQuotes(String value) throws IOException {
+        assertThat(read("RESTIC_PASSWORD=" + value, "rw-------").variables()).containsValue(value);
     }
 
     @Test
