@@ -11,6 +11,7 @@ import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.notification.NoticeText;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
@@ -22,6 +23,7 @@ import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.StandingScript;
 import dev.rota.coordinator.script.Task;
+import dev.rota.wire.agent.v1.HostCommand;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,7 +56,7 @@ public final class AdvanceChecks {
     /** While a script would stop, it is inspected this often, so that the finding ends with its cause. */
     private static final Duration WHILE_FAILING = Duration.ofMinutes(15);
 
-    /** How long a new leader waits for agents before it reports them as missing. */
+    /** How long an agent may be away, or take to find a new leader, before it is reported as missing. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
     private static final Duration EVERY = Duration.ofSeconds(3);
@@ -78,7 +80,15 @@ public final class AdvanceChecks {
     private record Waiting(Script script, int step, String by, Instant opening) {}
 
     /** A change of these inputs makes a report outdated. */
-    private record Basis(Waiting waiting, long leadsPassed, NotesReviews reviews, Map<String, Release> releases) {}
+    private record Basis(
+            Waiting waiting,
+            long leadsPassed,
+            NotesReviews reviews,
+            Map<String, Release> releases,
+            Set<String> leaderCommands,
+            List<Agent> agents) {}
+
+    private record Agent(boolean connected, List<HostCommand> commands) {}
 
     private record Report(Basis basis, Instant at, Optional<String> wouldStop) {}
 
@@ -147,8 +157,23 @@ public final class AdvanceChecks {
         long passed = LEADS.stream()
                 .filter(lead -> !clock.now().isBefore(waiting.opening().minus(lead)))
                 .count();
+        List<Agent> offered = waiting.script().clusters().stream()
+                .flatMap(this::agentsOf)
+                .map(node -> new Agent(node.connected(), node.commands()))
+                .toList();
         return new Basis(
-                waiting, passed, state.get().registry().reviews(), state.get().releases());
+                waiting,
+                passed,
+                state.get().registry().reviews(),
+                state.get().releases(),
+                config.commands().keySet(),
+                offered);
+    }
+
+    private Stream<LiveNode> agentsOf(String cluster) {
+        return config.inventory().cluster(cluster).stream()
+                .flatMap(c -> c.nodeNames().stream())
+                .map(agents::node);
     }
 
     private boolean due(Waiting waiting) {
@@ -162,14 +187,17 @@ public final class AdvanceChecks {
                 && waiting.script().clusters().stream().allMatch(this::quiet);
     }
 
-    /** A rollout at work would make every plan look refused, and so would agents that are still looking for a new leader. */
+    /** A rollout at work would make every plan look refused, and so would agents that are restarting, or looking for a new leader. */
     private boolean quiet(String cluster) {
         boolean heard = clock.passed().compareTo(leadsSince.plus(SETTLING)) > 0
-                || config.inventory().cluster(cluster).stream()
-                        .flatMap(c -> c.nodeNames().stream())
-                        .map(agents::node)
+                || agentsOf(cluster)
                         .allMatch(node -> node.connected() && node.observation().isPresent());
+        boolean reconnecting = agentsOf(cluster)
+                .filter(node -> !node.connected())
+                .flatMap(node -> node.lastSeen().stream())
+                .anyMatch(seen -> clock.now().isBefore(seen.plus(SETTLING)));
         return heard
+                && !reconnecting
                 && state.get()
                         .active(cluster)
                         .filter(r -> r.status().waitsSince().isEmpty())

@@ -327,6 +327,21 @@ class ScriptCommandsTest {
     }
 
     @Test
+    void aFindingAboutAnAgentEndsWhenItReturns() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota windows add night --short", "rota run vacuum --repeat");
+            awaitRun(s, Run::ended);
+            s.run("sleep 10", "stop-agent n1", "sleep 20");
+            assertThat(s.output("rota doctor")).doesNotContain("would stop");
+            s.run("sleep 60");
+            assertThat(s.output("rota doctor")).contains("would stop");
+            s.run("heal", "sleep 20");
+            assertThat(s.output("rota doctor")).doesNotContain("would stop");
+            s.run("rota run remove nightly");
+        });
+    }
+
+    @Test
     void aRevokedOperatorsRunCleansUpAndTheScriptNeedsAnotherOperator() {
         Scripted.run(PLAIN, s -> {
             s.run("rota windows add night --short", "rota run silence vacuum report --repeat --by-author", "sleep 30");
