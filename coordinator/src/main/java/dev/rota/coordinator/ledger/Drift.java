@@ -116,7 +116,7 @@ public final class Drift {
      * node is out of service.
      */
     static ClusterFacts ended(ClusterFacts before, RolloutState r) {
-        if (!r.plan().operation().operatesProduct()) {
+        if (!r.plan().operation().operatesProduct() || r.plan().onlyBacksUp()) {
             return before;
         }
         SortedMap<String, RecordedNode> recorded = new TreeMap<>(before.recorded());

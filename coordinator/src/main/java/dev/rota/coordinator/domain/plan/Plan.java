@@ -169,9 +169,14 @@ public record Plan(
                 && restore.backup().isEmpty();
     }
 
-    /** Whether it replaces whatever state its nodes are in, so that a difference from their record is no obstacle. */
+    /** Whether it backs the nodes up while they serve, and so neither changes nor verifies them. */
+    public boolean onlyBacksUp() {
+        return operation instanceof Operation.Backup backup && !backup.stops();
+    }
+
+    /** Whether it replaces or only saves whatever state its nodes are in, so that a difference from their record is no obstacle. */
     public boolean overridesDrift() {
-        return restoresBackups() || rejoins();
+        return restoresBackups() || rejoins() || onlyBacksUp();
     }
 
     /** The version the nodes to be upgraded run. */

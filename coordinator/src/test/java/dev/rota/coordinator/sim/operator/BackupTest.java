@@ -2,6 +2,7 @@ package dev.rota.coordinator.sim.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.coordinator.ledger.DataRecords;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,27 @@ class BackupTest {
                     .allMatch(lane -> lane.getPhasesList().equals(List.of("copy")));
             s.run("rota nodes restore n1 --accept-loss --apply", "settle");
             assertThat(s.rollouts()).endsWith("shop-2 succeeded");
+        });
+    }
+
+    @Test
+    void driftNeitherPreventsABackupNorIsAcceptedByIt() {
+        RollbackCommandTest.after("restore", "rota restart shop --apply; settle; config recipe; sleep 120", s -> {
+            s.run("rota backup shop --apply", "settle", "sleep 120");
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded", "shop-2 succeeded");
+            assertThat(s.output("rota restart shop --apply")).contains("[DRIFT]");
+        });
+    }
+
+    @Test
+    void aBackupAfterAManualUpgradeIsRecordedWithTheObservedData() {
+        RollbackCommandTest.after("restore", "rota restart shop --apply; settle; install all 2.0", s -> {
+            s.run("rota backup shop --apply", "settle");
+            assertThat(DataRecords.of(s.world().committed(), "shop").backups())
+                    .filteredOn(backup -> backup.release().text().equals("2.0"))
+                    .hasSize(3)
+                    .allMatch(backup -> backup.own().version().equals(backup.release()));
+            assertThat(s.output("rota restart shop --apply")).contains("[DRIFT]");
         });
     }
 
