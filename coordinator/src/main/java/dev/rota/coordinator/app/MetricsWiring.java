@@ -113,7 +113,7 @@ final class MetricsWiring {
                 c.moduleWatch(),
                 new CoordinatorViews(c.members(), c.journal()),
                 rollouts,
-                new RunViews(c.stateReader(), c.agents(), rollouts, c.clock()),
+                new RunViews(c.stateReader(), c.config(), c.agents(), rollouts, c.clock()),
                 c.forecasts(),
                 c.clock(),
                 c.clocks(),

@@ -8,8 +8,8 @@ import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.MetricCheckpoint;
 import dev.rota.coordinator.domain.plan.Reconfiguration;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
-import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -46,7 +46,7 @@ public final class ConfigurationHistory {
                     .findFirst()
                     .orElse(node);
             if (r.nodes().containsKey(turn) && !r.status().ended()) {
-                return UrgentWork.yields(r) ? verifiedMeanwhile(all, r, turn) : Optional.empty();
+                return ClusterQueue.onlyWaits(r) ? verifiedMeanwhile(all, r, turn) : Optional.empty();
             } else if (activated(r, turn)
                     && r.plan().reload().isEmpty()
                     && r.plan().operation().operatesProduct()) {
@@ -62,15 +62,15 @@ public final class ConfigurationHistory {
                 .map(StepRecord::finishedAt)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.MIN);
-        List<RolloutState> urgent = all.stream()
+        List<RolloutState> passed = all.stream()
                 .filter(r -> waiting.overtakenBy(r.id())
                         && r.plan().reconfiguration().isPresent()
                         && r.startedAt().isAfter(lastWorked))
                 .toList();
-        if (urgent.stream().anyMatch(r -> !r.status().ended())) {
+        if (passed.stream().anyMatch(r -> !r.status().ended())) {
             return Optional.empty();
         }
-        return Lists.reverse(urgent).stream()
+        return Lists.reverse(passed).stream()
                 .filter(r -> activated(r, node))
                 .findFirst()
                 .map(r -> verified(r, node) ? r.id() : "");

@@ -141,11 +141,11 @@ public record CoordinatorState(
                 .toList();
     }
 
-    /** The rollout of a cluster that has not ended. Of two, it is the {@linkplain UrgentWork urgent} one. */
+    /** The rollout of a cluster that has not ended. Of several, it is the first in its {@link ClusterQueue}. */
     public Optional<RolloutState> active(String cluster) {
         return rollouts.values().stream()
                 .filter(r -> r.plan().cluster().equals(cluster) && !r.status().ended())
-                .reduce((one, other) -> one.overtakenBy(other.id()) ? other : one);
+                .min(ClusterQueue.ORDER);
     }
 
     /** The run whose current step has started this rollout. */

@@ -260,13 +260,10 @@ public final class CoordinatorStateMachine {
         if (withdrawn.isPresent()) {
             return withdrawn.get();
         }
-        Optional<RolloutState> active = s.active(plan.cluster());
-        Optional<RolloutState> overtaken = UrgentWork.overtaken(s, plan);
-        if (active.isPresent() && overtaken.isEmpty()) {
+        Optional<RolloutState> obstacle = ClusterQueue.obstacle(s, plan);
+        if (obstacle.isPresent()) {
             return new Outcome.Rejected(
-                    RefusalCode.CLUSTER_BUSY,
-                    "rollout " + active.get().id() + " of cluster " + plan.cluster() + " is "
-                            + active.get().status().label() + "; end it first");
+                    RefusalCode.CLUSTER_BUSY, ClusterQueue.describe(obstacle.get()) + "; end it first");
         }
         Optional<String> conflict = SelfUpgradeExclusion.conflict(s, plan);
         if (conflict.isPresent()) {
@@ -294,12 +291,7 @@ public final class CoordinatorStateMachine {
         }
         CoordinatorState started =
                 withRollout(s.withClusterFacts(s.clusterFacts().withLeftOver(plan.cluster(), List.of())), a.state());
-        return accepted(
-                overtaken
-                        .map(waiting -> UrgentWork.started(started, waiting, a.state()))
-                        .orElse(started),
-                e.requestId(),
-                e.rolloutId());
+        return accepted(ClusterQueue.passed(started, a.state(), e.at()), e.requestId(), e.rolloutId());
     }
 
     /** Whether the inventory still has exactly the plan's nodes, product and zones. */
@@ -336,7 +328,27 @@ public final class CoordinatorStateMachine {
         if (t instanceof Transition.Rejected no) {
             return new Outcome.Rejected(no.code(), no.reason());
         }
-        return accepted(withRollout(s, ((Transition.Accepted) t).state()), e.requestId(), e.rolloutId());
+        RolloutState next = ((Transition.Accepted) t).state();
+        CoordinatorState changed = withRollout(s, next);
+        boolean aborts = e.event() instanceof Event.Controlled c && c.control() == Event.Control.ABORT;
+        boolean resumes = r.status().waitsSince().isPresent()
+                && next.status().waitsSince().isEmpty()
+                && !aborts;
+        if (!resumes) {
+            return accepted(changed, e.requestId(), e.rolloutId());
+        }
+        Optional<RolloutState> other = s.active(r.plan().cluster())
+                .filter(first -> first.status().waitsSince().isEmpty());
+        if (other.isPresent() && !next.status().ended()) {
+            return new Outcome.Rejected(
+                    RefusalCode.CLUSTER_BUSY, ClusterQueue.describe(other.get()) + "; try again when it has ended");
+        }
+        return accepted(
+                other.isPresent()
+                        ? changed
+                        : ClusterQueue.passed(changed, next, e.event().at()),
+                e.requestId(),
+                e.rolloutId());
     }
 
     /** Stores a rollout. Once it has ended, its pending compensations move to its cluster. */

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.ledger;
 
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
@@ -25,6 +26,7 @@ public final class HostExclusion {
                 plan.members().stream().map(Plan.Member::node).toList(),
                 r -> r.status().waitsSince().isPresent()
                         && (otherProject(plan, r.plan())
+                                || (onlyBacksUp(plan) && ClusterQueue.onlyWaits(r))
                                 || (onlyStarts(plan)
                                         && r.plan().patch().isEmpty()
                                         && r.facts().outOfService().isEmpty())));
@@ -35,6 +37,11 @@ public final class HostExclusion {
         return ComposeProject.only(plan).isPresent()
                 && ComposeProject.only(waiting).isPresent()
                 && !ComposeProject.only(plan).equals(ComposeProject.only(waiting));
+    }
+
+    private static boolean onlyBacksUp(Plan plan) {
+        return plan.operation().kind() == OperationKind.BACKUP
+                && plan.operation().keepsNodesInService();
     }
 
     /** A restart of stopped nodes takes nothing out of service, so it may run while a neighbour waits between turns. */
@@ -58,7 +65,8 @@ public final class HostExclusion {
                         && ComposeProject.only(r.plan()).isPresent());
     }
 
-    private static Optional<String> conflict(
+    /** Describes a rollout on the hosts of these nodes that has begun to change them, and is not {@code harmless}. */
+    public static Optional<String> conflict(
             CoordinatorState s, Inventory inventory, String own, List<String> nodes, Predicate<RolloutState> harmless) {
         Map<String, List<String>> beside = inventory.neighbours();
         return nodes.stream()
@@ -67,7 +75,7 @@ public final class HostExclusion {
                 .map(Inventory.Cluster::name)
                 .filter(cluster -> !cluster.equals(own))
                 .distinct()
-                .flatMap(cluster -> s.active(cluster).stream())
+                .flatMap(cluster -> ClusterQueue.of(s, cluster).stream())
                 .filter(r -> !FirstChange.ahead(r) && !harmless.test(r))
                 .findFirst()
                 .map(r -> describe(r, own));

@@ -28,7 +28,9 @@ public final class ReleaseHistory {
     }
 
     private static boolean isChange(RolloutState r) {
+        boolean replaced = r.status() instanceof RolloutStatus.Aborted aborted && aborted.replaced();
         return r.status().ended()
+                && !replaced
                 && !r.plan().operation().keepsReleaseAndData()
                 && !r.plan().from().equals(r.plan().to());
     }

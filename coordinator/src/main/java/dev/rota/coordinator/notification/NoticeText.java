@@ -23,6 +23,7 @@ public final class NoticeText {
                     HoldCode.WINDOW_CLOSED,
                     DiagnosticCode.COMMAND_FAILED,
                     DiagnosticCode.COMMAND_UNKNOWN,
+                    DiagnosticCode.HOT_FIX_DROPPED,
                     DiagnosticCode.INTERNAL,
                     DiagnosticCode.MANUAL_STEP,
                     DiagnosticCode.UNDO_FAILED,
@@ -36,7 +37,8 @@ public final class NoticeText {
                     RefusalCode.RELEASE_EXISTS,
                     RefusalCode.RELEASE_REPLACED,
                     RefusalCode.RELEASE_WITHDRAWN,
-                    RefusalCode.REVIEW_REQUIRED)
+                    RefusalCode.REVIEW_REQUIRED,
+                    RefusalCode.WINDOW_SCOPE)
             .map(Enum::name)
             .collect(Collectors.toUnmodifiableSet());
 

@@ -310,6 +310,10 @@ public final class NotificationRules {
             String sentence =
                     "the window closed while " + RolloutDescriptions.does(r.plan()) + " was waiting for an operator";
             missed(r, now.code(), sentence, now.next());
+        } else if (before.code().equals(CalendarAdmission.BUSY) && !byPerson) {
+            String sentence = "the window closed before " + RolloutDescriptions.does(r.plan()) + " could continue: "
+                    + before.sentence();
+            missed(r, before.code(), sentence, now.next());
         } else if (passed.isPresent()) {
             missed(
                     r,

@@ -12,8 +12,9 @@ import dev.rota.coordinator.runtime.planning.PlanRequirements;
 import dev.rota.coordinator.runtime.planning.PlanSurveys;
 import dev.rota.coordinator.runtime.planning.PolicyConditions;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
+import dev.rota.coordinator.runtime.release.LatestReleases;
 import dev.rota.coordinator.runtime.script.AdvanceChecks;
-import dev.rota.coordinator.runtime.script.LatestReleases;
+import dev.rota.coordinator.runtime.script.Scheduler;
 import dev.rota.coordinator.runtime.script.StandingScripts;
 
 /** The components that decide whether and when a plan may run. */
@@ -24,6 +25,7 @@ final class AdmissionWiring {
     final PolicyConditions policies;
     final LatestReleases latestReleases;
     final StandingScripts standingScripts;
+    final Scheduler scheduler;
     final AdvanceChecks advanceChecks;
     final PlanSurveys surveys;
     final AdmissionCheck admission;
@@ -38,6 +40,8 @@ final class AdmissionWiring {
         this.policies = new PolicyConditions(core.state, core.config, observation.agents, core.clock);
         this.latestReleases = new LatestReleases(core.state, core.config, policies, core.clock);
         this.standingScripts = new StandingScripts(core.state, core.config, core.proposer, core.clock);
+        this.scheduler =
+                new Scheduler(core.state, core.config, core.proposer, standingScripts, observation.clocks, core.clock);
         this.advanceChecks = new AdvanceChecks(
                 core.state,
                 core.config,

@@ -73,17 +73,18 @@ import dev.rota.coordinator.runtime.quorum.MemberChanges;
 import dev.rota.coordinator.runtime.quorum.ReadBarrier;
 import dev.rota.coordinator.runtime.quorum.RotaObserver;
 import dev.rota.coordinator.runtime.rehearsal.RehearsalCommands;
-import dev.rota.coordinator.runtime.release.PolicyRunner;
+import dev.rota.coordinator.runtime.release.PolicyPlans;
 import dev.rota.coordinator.runtime.release.ReleaseFetcher;
 import dev.rota.coordinator.runtime.release.ReleaseFinder;
 import dev.rota.coordinator.runtime.release.ReleaseMonitor;
 import dev.rota.coordinator.runtime.release.ReleaseWatches;
+import dev.rota.coordinator.runtime.release.SourceChecks;
+import dev.rota.coordinator.runtime.release.UnattendedUpgrades;
 import dev.rota.coordinator.runtime.script.AdvanceChecks;
 import dev.rota.coordinator.runtime.script.CommandSteps;
 import dev.rota.coordinator.runtime.script.ScriptControl;
 import dev.rota.coordinator.runtime.script.ScriptInspector;
 import dev.rota.coordinator.runtime.script.ScriptRunner;
-import dev.rota.coordinator.runtime.script.StandingScheduler;
 import dev.rota.coordinator.runtime.script.StandingScripts;
 import dev.rota.coordinator.runtime.script.StepPlanner;
 import java.time.Duration;
@@ -290,10 +291,14 @@ public final class Coordinator implements AutoCloseable {
                 core.state,
                 core.config,
                 observation.revisions,
-                new StepPlanner(core.config, operations, observation.observer, planning.latestReleases),
+                new StepPlanner(upgrades(operations), observation.observer),
                 observation.questions,
                 planning.preconditions,
                 planning.admission);
+    }
+
+    private UnattendedUpgrades upgrades(PlanCreation operations) {
+        return new UnattendedUpgrades(core.state, core.config, operations, planning.admission, planning.latestReleases);
     }
 
     /** Adds, pauses and removes standing scripts. */
@@ -364,7 +369,7 @@ public final class Coordinator implements AutoCloseable {
                 core.proposer,
                 core.post,
                 planning.rollouts,
-                new StepPlanner(core.config, operations, observation.observer, planning.latestReleases),
+                new StepPlanner(upgrades(operations), observation.observer),
                 observation.questions,
                 new CommandSteps(core.state, core.config, planning.preconditions, steps.commands, core.clock),
                 new ApprovalPolicy(core.state, core.config),
@@ -372,8 +377,7 @@ public final class Coordinator implements AutoCloseable {
                 core.clock,
                 observation.clocks);
         ScriptInspector inspector = newInspector(operations);
-        core.ticks.subscribe(new StandingScheduler(
-                core.state, core.proposer, planning.standingScripts, observation.clocks, core.clock)::tick);
+        core.ticks.subscribe(planning.scheduler::tick);
         core.ticks.subscribe(() -> planning.advanceChecks.tick(inspector));
         core.ticks.subscribe(runner::look);
         var unused = core.watchers.watch(id -> runner.changed());
@@ -405,20 +409,19 @@ public final class Coordinator implements AutoCloseable {
                 core.clock);
         onTick(new ReleaseMonitor(
                 core.state, core.config, core.members, observation.agents, watches, core.post, core.clock)::tick);
-        onTick(new PolicyRunner(
-                core.state,
-                core.config,
-                core.members,
-                observation.agents,
+        SourceChecks checks = new SourceChecks(
+                core.state, core.config, core.members, observation.agents, watches, core.post, core.clock);
+        onTick(checks::tick);
+        PolicyPlans policies = new PolicyPlans(
+                upgrades(operations),
+                checks,
                 observation.observer,
                 watches,
-                fetcher,
                 planning.policies,
-                operations,
-                planning.admission,
                 planning.rollouts,
                 core.post,
-                core.clock)::tick);
+                core.clock);
+        core.post.execute(() -> planning.scheduler.use(policies));
         planning.latestReleases.use(watches, fetcher);
         return new Releases(watches, fetcher);
     }

@@ -188,7 +188,7 @@ public record Run(
         return "step " + (index + 1) + " (" + script.allSteps().get(index).name() + ") failed: " + cause;
     }
 
-    /** Whether it has a failure that an operator must answer. A failure under {@code finally} needs that only before a next run. */
+    /** Whether it has a failure that nobody has answered. One under {@code finally} counts only for a standing script. */
     public boolean awaitsAnswer() {
         return status instanceof RunStatus.Stopped
                 || (script.repeats()

@@ -136,7 +136,7 @@ public final class RunMachine {
                             : aborted(run, w, e.by(), e.at()));
         } else if (event instanceof RunEvent.ConditionHeld e && w.asking()) {
             return new Move.To(run.withStatus(new Working(w.attempt(), false, "", e.at())));
-        } else if (event instanceof RunEvent.TaskEnded e && w.asking() == (e.outcome() == Outcome.SKIPPED)) {
+        } else if (event instanceof RunEvent.TaskEnded e && (!w.asking() || e.outcome() == Outcome.SKIPPED)) {
             ScriptStepResult end = end(w, e);
             boolean stops = e.outcome() == Outcome.FAILED
                     && run.step().filter(Script.Step::continues).isEmpty();
@@ -145,6 +145,8 @@ public final class RunMachine {
             return new Move.To(halted(run, w, e));
         } else if (event instanceof RunEvent.Closed e && w.rollout().isEmpty()) {
             return new Move.To(run.withStatus(new Waiting(w.attempt(), e.at())));
+        } else if (event instanceof RunEvent.Replaced e && !w.rollout().isEmpty()) {
+            return new Move.To(run.withStatus(new Waiting(w.attempt() + 1, e.at())));
         } else if (event instanceof RunEvent.RolloutBegun e && begins(run, w)) {
             return new Move.To(run.withStatus(begun(w, e)));
         } else if (event instanceof RunEvent.Confirmed e && run.manualTask().isPresent()) {

@@ -11,7 +11,7 @@ public sealed interface RunStatus {
     }
 
     /**
-     * The current step is waiting for the window to open.
+     * The current step is waiting for the window to open, or for its cluster.
      *
      * @param attempt counted from 1
      */

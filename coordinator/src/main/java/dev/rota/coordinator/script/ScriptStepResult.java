@@ -18,7 +18,7 @@ public record ScriptStepResult(
     /** How the step ended. */
     public enum Outcome implements Labelled {
         DONE,
-        /** Its condition did not hold. */
+        /** Its condition did not hold, or its work needs an operator. */
         SKIPPED,
         FAILED;
 

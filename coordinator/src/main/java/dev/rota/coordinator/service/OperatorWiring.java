@@ -63,7 +63,7 @@ public final class OperatorWiring {
                 c.waits()::of,
                 new RollbackOutlook(state, config, operations, c.agents())::checked,
                 clock);
-        RunViews runs = new RunViews(state, c.agents(), rollouts, clock);
+        RunViews runs = new RunViews(state, c.config(), c.agents(), rollouts, clock);
         StandingScriptViews standing = new StandingScriptViews(c.standingScripts(), c.advanceChecks());
         StatusViews status = new StatusViews(
                 state,

@@ -176,11 +176,8 @@ public final class ScriptService {
                             .build());
         }
         int from = before.map(Run::number).orElse(1);
-        // Runs never overlap, so the replacement of a standing script waits for the run in progress.
-        boolean followsOwnRun =
-                script.repeats() && state.get().runs().unfinished(script.name()).isPresent();
         return scripts.check(steps.tailMap(from), fetches, by)
-                .thenApply(found -> followsOwnRun ? found.toleratingBusyClusters() : found)
+                .thenApply(found -> q.getNoWait() ? found : found.toleratingBusyClusters())
                 .thenComposeAsync(
                         found -> {
                             problems.addAll(found.problems());

@@ -32,7 +32,7 @@ public record CalendarAdmission(Optional<Instant> until, String code, String sen
     /** The last known end has passed, and the leader has not evaluated the calendar since. */
     public static final String WINDOW_CLOSED = "WINDOW_CLOSED";
 
-    /** Urgent work or a script's command is in progress on the cluster. */
+    /** Another rollout or a script's command is in progress on the cluster. */
     public static final String BUSY = "CLUSTER_BUSY";
 
     /** Admits turns without a time limit. */

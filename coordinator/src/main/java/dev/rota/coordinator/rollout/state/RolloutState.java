@@ -333,7 +333,7 @@ public record RolloutState(
         return withPlan(changed).withAmendments(plus(amendments, amendment));
     }
 
-    /** Whether that rollout has run while this one waited for its window. */
+    /** Whether that rollout has run while this one waited. */
     public boolean overtakenBy(String rolloutId) {
         return amendments.stream()
                 .anyMatch(

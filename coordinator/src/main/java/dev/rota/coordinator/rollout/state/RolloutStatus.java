@@ -182,6 +182,13 @@ public sealed interface RolloutStatus {
 
     /** Stopped by an operator before the end. */
     record Aborted(String by, Instant at) implements RolloutStatus {
+        /** The value of {@code by} for a script's rollout whose plan became stale before its first change. It is planned again. */
+        public static final String BY_SCHEDULER = "the scheduler";
+
+        public boolean replaced() {
+            return by.equals(BY_SCHEDULER);
+        }
+
         @Override
         public String label() {
             return "aborted";

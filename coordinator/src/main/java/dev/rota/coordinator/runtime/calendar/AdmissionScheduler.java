@@ -4,6 +4,7 @@ import dev.rota.coordinator.calendar.Timetable;
 import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.Event;
@@ -97,15 +98,19 @@ public final class AdmissionScheduler {
         Calendar calendar = tip.get().calendar();
         List<RolloutState> active = tip.get().rollouts().values().stream()
                 .filter(r -> !r.status().ended())
+                .sorted(ClusterQueue.ORDER)
                 .toList();
         readings.keySet().retainAll(active.stream().map(RolloutState::id).toList());
-        for (RolloutState r : active) {
+        for (RolloutState listed : active) {
+            // An admission changes what the next rollout of the same cluster may do.
+            CoordinatorState current = proposer.tip().orElseGet(tip::get);
+            RolloutState r = current.rollout(listed.id()).orElse(listed);
             Reading reading = readings.compute(
                     r.id(),
                     (id, last) ->
                             last != null && last.holds(calendar, now) ? last : Reading.of(calendar, r.plan(), now));
             CalendarAdmission admission = waiting.admission(
-                    tip.get(), r, judged(reading.admission(), r.admission().next()), now);
+                    current, r, judged(reading.admission(), r.admission().next()), now);
             // A pending calendar change stops rollouts at once, but releases them only when it is committed.
             boolean premature = admission.open(now)
                     && !r.admission().open(now)

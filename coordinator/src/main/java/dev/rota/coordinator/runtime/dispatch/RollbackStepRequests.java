@@ -13,6 +13,7 @@ import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.plan.PlannedMounts;
@@ -45,7 +46,8 @@ final class RollbackStepRequests {
         Phase phase = step.key().phase();
         order.setPruneBackups(prunesWithoutCleanup(rollout.plan(), recipe) && endsTurnWithBackup(rollout, step));
         Supplier<ClusterData> data = () -> DataRecords.of(state, rollout.plan().cluster());
-        Stream<String> undone = rollout.plan().hops().stream()
+        Stream<String> undone = ClusterQueue.of(state, rollout.plan().cluster()).stream()
+                .flatMap(unfinished -> unfinished.plan().hops().stream())
                 .flatMap(hop -> hop.rollbackOf().stream())
                 .map(RollbackSource::rollout)
                 .filter(id -> !id.isEmpty());

@@ -75,14 +75,14 @@ public final class RunDoctor {
                                     + "; if you have undone it manually: rota run confirm " + r.id()))
                     .toList();
         }
-        boolean blocksScript = r.ended()
+        boolean unanswered = r.ended()
                 && r.awaitsAnswer()
                 && state.get().runs().standing().containsKey(r.script().name());
-        return blocksScript
+        return unanswered
                 ? List.of(finding(
                         r,
                         DiagnosticCode.RUN_FAILED.name(),
-                        "script " + r.script().name() + " will not run again, because run " + r.id() + " has failed: "
+                        "run " + r.id() + " of script " + r.script().name() + " has failed: "
                                 + String.join("; ", r.failures()),
                         r.status().endedAt().orElseThrow(),
                         "when you have dealt with it: rota run confirm " + r.id()))

@@ -5,8 +5,8 @@ import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.MissedHazards;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
-import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.rollout.state.FirstChange;
@@ -149,17 +149,17 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
 
     @Override
     public CalendarAdmission admission(CoordinatorState tip, RolloutState r, CalendarAdmission calendar, Instant now) {
-        Optional<String> busy = r.status().waitsSince().flatMap(any -> UrgentWork.obstacle(tip, r));
+        Optional<String> busy = r.status().waitsSince().flatMap(any -> ClusterQueue.busy(tip, r));
         if (busy.isPresent() && calendar.code().isEmpty()) {
             return CalendarAdmission.closed(CalendarAdmission.BUSY, busy.get(), Optional.empty());
         }
-        Optional<String> leftOver = UrgentWork.leftOver(tip, r);
+        Optional<String> leftOver = ClusterQueue.leftOver(tip, r);
         if (leftOver.isPresent()) {
             return CalendarAdmission.closed(CalendarAdmission.STALE_PLAN, leftOver.get(), Optional.empty());
         }
-        String cluster = r.plan().cluster();
+        reports.keySet()
+                .removeIf(id -> tip.rollout(id).filter(FirstChange::ahead).isEmpty());
         if (!FirstChange.ahead(r)) {
-            reports.remove(cluster);
             surveys.forget(r);
             return hazardOfLaterHop(r).orElse(calendar);
         }
@@ -173,14 +173,14 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
         if (!waits || calendar.code().equals(CalendarAdmission.ALL_HELD)) {
             return calendar;
         }
-        Report last = reports.get(cluster);
+        Report last = reports.get(r.id());
         if (last == null
                 || calendar.open(now)
                 || !last.of().equals(state.get())
                 || Duration.between(last.at(), now).abs().compareTo(EVERY) >= 0) {
             var list = requirements.of(r.plan(), Optional.of(r), Optional.empty(), calendar);
             last = new Report(state.get(), now, unmet(list, any -> true));
-            reports.put(cluster, last);
+            reports.put(r.id(), last);
         }
         return last.unmet().orElse(calendar);
     }

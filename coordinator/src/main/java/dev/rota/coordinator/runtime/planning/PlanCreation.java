@@ -15,12 +15,11 @@ import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.history.ConfirmedSteps;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.RolloutHistory;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
-import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.FailedVersions;
 import dev.rota.coordinator.ledger.Projection;
-import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.notes.NoteSource;
 import dev.rota.coordinator.plan.AvailabilityPlanner;
@@ -264,9 +263,7 @@ public final class PlanCreation {
                                 recorded,
                                 List.of(),
                                 Optional.of(s.registry().reviews()),
-                                UrgentWork.overtaken(s, request)
-                                        .map(waiting -> DataRecords.during(s, waiting))
-                                        .orElseGet(() -> DataRecords.of(s, cluster.name())),
+                                ClusterQueue.data(s, cluster.name()),
                                 RolloutHistory.staleBackups(s, cluster.name())),
                         request.with(options));
         if (result instanceof PlanResult.Refused no) {

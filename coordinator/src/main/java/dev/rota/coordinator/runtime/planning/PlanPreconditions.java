@@ -12,11 +12,11 @@ import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.explain.RecipeStatus;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.HostExclusion;
 import dev.rota.coordinator.ledger.PendingCompensations;
-import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -80,10 +80,8 @@ public final class PlanPreconditions {
     void noDrift(Inventory.Cluster cluster, Map<String, NodeObservation> view) throws Refusal {
         Optional<String> why = DriftMonitor.refusal(state.get(), cluster, view, agents::node, config.recipes());
         // The nodes are recorded only when a rollout ends, so the turns of a waiting one would look like drift.
-        boolean halfDone = state.get()
-                .active(cluster.name())
-                .filter(r -> UrgentWork.yields(r) && !r.untouched())
-                .isPresent();
+        boolean halfDone = ClusterQueue.of(state.get(), cluster.name()).stream()
+                .anyMatch(r -> ClusterQueue.onlyWaits(r) && !r.untouched());
         if (why.isPresent() && !halfDone) {
             throw new Refusal(Kind.REFUSED, RefusalCode.DRIFT, why.get());
         }
@@ -107,31 +105,30 @@ public final class PlanPreconditions {
 
     /** Refuses a cluster with an active rollout, or whose hosts are being patched, because its observed state is no basis for a plan. */
     public void notBusy(String cluster) throws Refusal {
-        notBusy(cluster, false);
+        notBusy(cluster, state.get().active(cluster));
     }
 
-    /** The same for a plan, which may be {@linkplain UrgentWork urgent}. */
+    /** The same for a plan, which may {@linkplain ClusterQueue pass} rollouts that only wait. */
     void notBusy(Plan plan) throws Refusal {
-        notBusy(plan.cluster(), UrgentWork.overtaken(state.get(), plan).isPresent());
+        notBusy(plan.cluster(), ClusterQueue.obstacle(state.get(), plan));
     }
 
     /** The same for a request. */
     public void notBusy(PlanRequest request) throws Refusal {
-        notBusy(request.cluster(), UrgentWork.overtaken(state.get(), request).isPresent());
+        notBusy(request.cluster(), ClusterQueue.obstacle(state.get(), request));
     }
 
-    /** The same for a script's command, which may run while a rollout waits for its window. */
+    /** The same for a script's command, which may run while a rollout only waits. */
     public void notAtWork(String cluster, Run own) throws Refusal {
-        noRollout(
-                cluster, state.get().active(cluster).filter(UrgentWork::yields).isPresent());
+        noRollout(cluster, ClusterQueue.atWork(state.get(), cluster));
         noCommand(state.get()
                 .runs()
                 .commandingNodesOf(cluster)
                 .filter(run -> !run.id().equals(own.id())));
     }
 
-    private void notBusy(String cluster, boolean overtakes) throws Refusal {
-        noRollout(cluster, overtakes);
+    private void notBusy(String cluster, Optional<RolloutState> obstacle) throws Refusal {
+        noRollout(cluster, obstacle);
         noCommand(state.get().runs().commandingNodesOf(cluster));
     }
 
@@ -145,14 +142,12 @@ public final class PlanPreconditions {
         }
     }
 
-    private void noRollout(String cluster, boolean overtakes) throws Refusal {
-        Optional<RolloutState> active = state.get().active(cluster);
-        if (active.isPresent() && !overtakes) {
+    private void noRollout(String cluster, Optional<RolloutState> active) throws Refusal {
+        if (active.isPresent()) {
             throw new Refusal(
                     Kind.REFUSED,
                     RefusalCode.CLUSTER_BUSY,
-                    "rollout " + active.get().id() + " of cluster " + cluster + " is "
-                            + active.get().status().label() + "; see 'rota why "
+                    ClusterQueue.describe(active.get()) + "; see 'rota why "
                             + active.get().id() + "', or end it with 'rota rollouts abort "
                             + active.get().id() + "'");
         }

@@ -4,7 +4,6 @@ import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
-import dev.rota.coordinator.domain.data.ClusterData;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -15,11 +14,9 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.explain.ControlCommand;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
-import dev.rota.coordinator.ledger.CoordinatorState;
-import dev.rota.coordinator.ledger.DataRecords;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.HostExclusion;
-import dev.rota.coordinator.ledger.UrgentWork;
 import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataRules;
@@ -182,16 +179,9 @@ public final class PlanRequirements {
             }
             Optional<PlanResult.Refused> unfit = config.recipes()
                     .find(plan.product(), plan.recipeDigest())
-                    .flatMap(recipe -> DataRules.refusal(plan, recipe, data()));
+                    .flatMap(recipe -> DataRules.refusal(plan, recipe, ClusterQueue.data(state.get(), plan.cluster())));
             requireFresh(unfit.filter(refused -> plan.operation().operatesProduct())
                     .map(refused -> "the cluster's data has changed since planning (" + refused.cause() + ")"));
-        }
-
-        private ClusterData data() {
-            CoordinatorState s = state.get();
-            return UrgentWork.overtaken(s, plan)
-                    .map(waiting -> DataRecords.during(s, waiting))
-                    .orElseGet(() -> DataRecords.of(s, plan.cluster()));
         }
 
         private void hosts(Map<String, List<String>> beside) throws Refusal {
@@ -263,8 +253,7 @@ public final class PlanRequirements {
             }
             if (rollout.isEmpty() && !plan.overridesDrift()) {
                 // The nodes are recorded only when a rollout ends, so its own changes would look like drift.
-                if (state.get().active(plan.cluster()).isPresent()
-                        && UrgentWork.overtaken(state.get(), plan).isEmpty()) {
+                if (ClusterQueue.obstacle(state.get(), plan).isPresent()) {
                     throw new Refusal(
                             Refusal.Kind.REFUSED,
                             RefusalCode.NOT_CHECKED,
@@ -351,7 +340,7 @@ public final class PlanRequirements {
             }
             return switch (known.get()) {
                 case CLUSTER_BUSY ->
-                    state.get().active(plan.cluster()).filter(r -> rollout.isEmpty()).stream()
+                    ClusterQueue.obstacle(state.get(), plan).filter(r -> rollout.isEmpty()).stream()
                             .map(r -> new Answer(
                                     "why", "show why the cluster is busy", "rota why " + r.id(), Optional.of(r.id())))
                             .toList();

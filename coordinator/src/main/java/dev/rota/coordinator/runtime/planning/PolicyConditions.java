@@ -109,34 +109,32 @@ public final class PolicyConditions {
         return ((PathResult.Found) path).hops().stream().map(Hop::to).toList();
     }
 
-    /** The newest release that the policy permits now. Otherwise the refusal explains the newest one that it is meant for. */
-    public Version choose(Inventory.Cluster cluster, ReleasePolicy policy, ReleaseWatch watch) throws Refusal {
+    /** The releases that the policy permits now, newest first. Without any, the refusal explains the newest one that it is meant for. */
+    public List<Version> choose(Inventory.Cluster cluster, ReleasePolicy policy, ReleaseWatch watch) throws Refusal {
         Version from = running(cluster);
         if (!state.get().calendar().windows().containsKey(policy.window())) {
             throw blocked("there is no window " + policy.window() + "; create it with 'rota windows add'");
         }
-        List<Version> path = newestPermitted(new Evaluation(cluster, policy, from, watch.offers()));
+        List<Version> permitted = permitted(new Evaluation(cluster, policy, from, watch.offers()));
         requireHealthy(cluster);
         requireOneRelease(cluster);
-        requireCurrentFiles(cluster, path);
-        return path.get(path.size() - 1);
+        return permitted;
     }
 
     /**
-     * The release that {@code to: latest} means now, under the conditions of the cluster's policy if it has one.
+     * The releases that {@code to: latest} may install now, newest first, under the conditions of the cluster's policy if it has one.
      *
      * @param offers when each release was published
      * @throws Refusal with {@code ALREADY_THERE} if no newer release is permitted
      */
-    public Version latest(Inventory.Cluster cluster, Map<Version, Instant> offers) throws Refusal {
+    public List<Version> latest(Inventory.Cluster cluster, Map<Version, Instant> offers) throws Refusal {
         ReleasePolicy policy = config.releases()
                 .policy(cluster.name())
                 .orElseGet(() -> new ReleasePolicy("", false, Duration.ZERO, Optional.empty(), false));
         requireOneRelease(cluster);
         Evaluation evaluation = new Evaluation(cluster, policy, running(cluster), offers);
-        List<Version> path;
         try {
-            path = newestPermitted(evaluation);
+            return permitted(evaluation);
         } catch (Refusal no) {
             boolean excludedByPolicy = Stream.of(
                             RefusalCode.POLICY_WAITS, RefusalCode.POLICY_BLOCKED, RefusalCode.PLAN_REJECTED)
@@ -145,27 +143,20 @@ public final class PolicyConditions {
                     ? new Refusal(Refusal.Kind.REFUSED, RefusalCode.ALREADY_THERE, String.valueOf(no.getMessage()))
                     : no;
         }
-        requireCurrentFiles(cluster, path);
-        return path.get(path.size() - 1);
     }
 
     private Version running(Inventory.Cluster cluster) throws Refusal {
         return oldest(cluster).orElseThrow(() -> blocked("no node of " + cluster.name() + " reports its version"));
     }
 
-    private void requireCurrentFiles(Inventory.Cluster cluster, List<Version> path) throws Refusal {
-        for (Version release : path) {
-            PlanPreconditions.notReplaced(state.get(), cluster.recipe(), release, cluster.name());
-        }
-    }
-
-    /** The path to the newest release that meets the conditions. */
-    private List<Version> newestPermitted(Evaluation evaluation) throws Refusal {
+    /** The releases that meet the conditions, newest first. There is at least one. */
+    private List<Version> permitted(Evaluation evaluation) throws Refusal {
         Inventory.Cluster cluster = evaluation.cluster;
         ReleasePolicy policy = evaluation.policy;
         Version from = evaluation.from;
         List<Version> available = available(cluster, evaluation.offers.keySet());
         List<Refusal> refusals = new ArrayList<>();
+        List<Version> permitted = new ArrayList<>();
         for (Version to : Lists.reverse(available)) {
             if (!covers(cluster, policy, from, to)) {
                 continue;
@@ -173,12 +164,14 @@ public final class PolicyConditions {
             try {
                 // The target alone rules most releases out, without the search for a path.
                 evaluation.require(List.of(to));
-                List<Version> path = path(cluster, available, from, to);
-                evaluation.require(path);
-                return path;
+                evaluation.require(path(cluster, available, from, to));
+                permitted.add(to);
             } catch (Refusal no) {
                 refusals.add(no);
             }
+        }
+        if (!permitted.isEmpty()) {
+            return permitted;
         }
         throw refusals.stream()
                 .findFirst()

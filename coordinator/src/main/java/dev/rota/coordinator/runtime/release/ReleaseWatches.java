@@ -14,7 +14,6 @@ import dev.rota.coordinator.domain.catalogue.ReleaseRecords;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch.PolicyState;
 import dev.rota.coordinator.domain.inventory.Inventory;
-import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.Registry;
 import dev.rota.coordinator.notification.NoticeText;
@@ -244,10 +243,10 @@ public final class ReleaseWatches {
         });
     }
 
-    CompletableFuture<Plan> planned(Inventory.Cluster cluster, Plan plan, String sentence) {
+    CompletableFuture<?> planned(Inventory.Cluster cluster, String sentence) {
         return proposer.submit(() -> {
             announce(cluster, DiagnosticCode.RELEASE_PLANNED.name(), sentence);
-            return plan;
+            return sentence;
         });
     }
 

@@ -6,8 +6,9 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.review.NotesReviews;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
-import dev.rota.coordinator.ledger.UrgentWork;
+import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.notification.NoticeText;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -136,7 +137,7 @@ public final class AdvanceChecks {
         for (Run run : s.runs().unfinished()) {
             // A rollout that waits checks its own requirements, so only the steps after it are left.
             boolean rolloutWaits =
-                    RunActivity.rollout(s, run).filter(UrgentWork::yields).isPresent();
+                    RunActivity.rollout(s, run).filter(ClusterQueue::onlyWaits).isPresent();
             if (rolloutWaits || run.status() instanceof RunStatus.Waiting) {
                 RunAdmission.opening(s.calendar(), run.script(), now)
                         .ifPresent(opening -> all.add(new Waiting(
@@ -252,11 +253,22 @@ public final class AdvanceChecks {
                 .toList();
         Optional<String> notice =
                 wouldStop(waiting, stops, problem -> NoticeText.cause(problem.code(), problem.sentence()));
-        notice.ifPresent(text -> proposer.after(
-                proposer.runNow(() -> proposer.propose(
-                        ScriptNotices.wouldStop(script, waiting.opening(), causes, text, clock.now()))),
+        notice.ifPresent(text -> send(ScriptNotices.wouldStop(script, waiting.opening(), causes, text, clock.now())));
+        found.passedOver()
+                .forEach((step, why) -> ScriptNotices.passedOver(
+                                state.get(),
+                                script,
+                                script.allSteps().get(step - 1).cluster().orElseThrow(),
+                                why,
+                                clock.now())
+                        .ifPresent(this::send));
+    }
+
+    private void send(Entry notice) {
+        proposer.after(
+                proposer.runNow(() -> proposer.propose(notice)),
                 () -> {},
-                failure -> LOG.warn("cannot notify about script {}: {}", script.name(), Futures.reason(failure))));
+                failure -> LOG.warn("cannot send {}: {}", notice.requestId(), Futures.reason(failure)));
     }
 
     private static Optional<String> wouldStop(Waiting waiting, List<Problem> stops, Function<Problem, String> cause) {
@@ -270,19 +282,14 @@ public final class AdvanceChecks {
                         .collect(Collectors.joining("; ")));
     }
 
-    /** The script's author has asked for its manual steps and pauses, and its own rollout occupies its cluster. */
-    private boolean expected(Waiting waiting, Problem problem) {
+    /** The script's author has asked for its manual steps and pauses, and a run waits for a busy cluster. */
+    private static boolean expected(Waiting waiting, Problem problem) {
         Script.Step step = waiting.script().allSteps().get(problem.step() - 1);
-        boolean ownRollout = state.get()
-                .runs()
-                .unfinished(waiting.script().name())
-                .flatMap(run -> RunActivity.rollout(state.get(), run))
-                .filter(r -> step.cluster().equals(Optional.of(r.plan().cluster())))
-                .isPresent();
         return step.task() instanceof Task.Manual
                 || problem.code().equals(DiagnosticCode.PAUSED_AFTER_CANARY.name())
+                || problem.code().equals(DiagnosticCode.PASSED_OVER.name())
                 || RefusalCode.NOT_CHECKED.matches(problem.code())
-                || (ownRollout && RefusalCode.CLUSTER_BUSY.matches(problem.code()));
+                || RefusalCode.CLUSTER_BUSY.matches(problem.code());
     }
 
     /** A script that would stop, as of its last inspection. */

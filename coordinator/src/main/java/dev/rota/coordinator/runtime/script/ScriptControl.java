@@ -13,6 +13,7 @@ import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.release.PassedOver;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunEvent;
 import dev.rota.coordinator.script.RunMachine;
@@ -81,14 +82,16 @@ public final class ScriptControl {
      * @param warnings what will need an operator or may stop the run, but does not prevent its start
      * @param plans the plans that would be made now, by step
      * @param remarks notes on the steps that cannot be planned yet
+     * @param passedOver the work that the run would leave to an operator, by step
      */
     public record Checkup(
             List<Problem> problems,
             List<Problem> warnings,
             SortedMap<Integer, Plan> plans,
-            SortedMap<Integer, String> remarks) {
+            SortedMap<Integer, String> remarks,
+            SortedMap<Integer, PassedOver> passedOver) {
 
-        /** For a script that starts nothing now: a busy cluster only leaves its step unchecked. */
+        /** A run waits for a busy cluster, which only leaves its step unchecked. */
         public Checkup toleratingBusyClusters() {
             List<Problem> remaining = new ArrayList<>();
             List<Problem> allWarnings = new ArrayList<>(warnings);
@@ -98,14 +101,14 @@ public final class ScriptControl {
                             problem.step(),
                             "",
                             RefusalCode.NOT_CHECKED.name(),
-                            "its plan cannot be checked while the cluster is busy",
+                            "the step will wait for its cluster, and cannot be checked while that is busy",
                             false));
                 } else {
                     remaining.add(problem);
                 }
             }
             allWarnings.sort(Comparator.comparing(Problem::step));
-            return new Checkup(remaining, allWarnings, plans, remarks);
+            return new Checkup(remaining, allWarnings, plans, remarks, passedOver);
         }
     }
 

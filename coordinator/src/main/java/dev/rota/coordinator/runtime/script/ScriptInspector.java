@@ -19,6 +19,9 @@ import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.coordinator.runtime.planning.FetchAdvice;
 import dev.rota.coordinator.runtime.planning.PlanPreconditions;
 import dev.rota.coordinator.runtime.planning.PlanRequirement;
+import dev.rota.coordinator.runtime.release.LatestReleases;
+import dev.rota.coordinator.runtime.release.PassedOver;
+import dev.rota.coordinator.runtime.release.UnattendedUpgrades.Choice;
 import dev.rota.coordinator.runtime.script.ScriptControl.Checkup;
 import dev.rota.coordinator.runtime.script.ScriptControl.Problem;
 import dev.rota.coordinator.script.CheckTarget;
@@ -73,11 +76,11 @@ public final class ScriptInspector {
     }
 
     /** {@code afterChange} means that an earlier step works on the same cluster, and may remove the cause of a refusal. */
-    private record Trial(int number, Script.Step step, boolean afterChange, CompletableFuture<Plan> plan) {}
+    private record Trial(int number, Script.Step step, boolean afterChange, CompletableFuture<Choice> plan) {}
 
     private final class Inspection {
         private final Checkup found =
-                new Checkup(new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new TreeMap<>());
+                new Checkup(new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         private final List<Trial> trials = new ArrayList<>();
         private final Set<String> changed = new TreeSet<>();
         private final Set<String> upgraded = new TreeSet<>();
@@ -158,7 +161,13 @@ public final class ScriptInspector {
                 return false;
             }
             int before = found.problems().size();
-            meets(number, key + "cluster", () -> new ApprovalPolicy(state, config).checkScript(o.cluster(), o.kind()));
+            if (!o.toLatest()) {
+                // The plan for the latest release is made ahead, so that it can be approved.
+                meets(
+                        number,
+                        key + "cluster",
+                        () -> new ApprovalPolicy(state, config).checkScript(o.cluster(), o.kind()));
+            }
             meets(number, key + "cluster", () -> available(o));
             meets(number, key + (o.kind() == OperationKind.RELOAD ? "from" : "to"), () -> hasRelease(o));
             o.request()
@@ -185,7 +194,7 @@ public final class ScriptInspector {
                         RefusalCode.NO_MODULES,
                         ReloadPlanner.noModules(cluster).sentence());
             }
-            if (changed.isEmpty()) {
+            if (changed.isEmpty() && !o.toLatest()) {
                 preconditions.notBusy(o.request());
             }
         }
@@ -238,13 +247,27 @@ public final class ScriptInspector {
 
         private void judge(Trial trial) {
             try {
-                planned(trial, trial.plan().join());
+                Choice choice = trial.plan().join();
+                choice.plan().ifPresent(plan -> planned(trial, plan));
+                choice.beyond().ifPresent(why -> passedOver(trial, why));
             } catch (CompletionException e) {
                 if (!(e.getCause() instanceof Refusal no) || RefusalCode.NOT_LEADER.matches(no.code())) {
                     throw e;
                 }
                 refused(trial, no);
             }
+        }
+
+        private void passedOver(Trial trial, PassedOver why) {
+            found.remarks().put(trial.number(), "passed over");
+            found.passedOver().put(trial.number(), why);
+            found.warnings()
+                    .add(new Problem(
+                            trial.number(),
+                            "",
+                            DiagnosticCode.PASSED_OVER.name(),
+                            why.sentence() + "; the run continues without it",
+                            false));
         }
 
         private void refused(Trial trial, Refusal no) {

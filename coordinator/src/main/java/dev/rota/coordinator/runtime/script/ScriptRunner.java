@@ -2,8 +2,10 @@ package dev.rota.coordinator.runtime.script;
 
 import dev.rota.contract.protocol.OperationKind;
 import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
@@ -19,6 +21,9 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.notification.Announcements;
 import dev.rota.coordinator.runtime.planning.RolloutCommands;
+import dev.rota.coordinator.runtime.release.LatestReleases;
+import dev.rota.coordinator.runtime.release.PassedOver;
+import dev.rota.coordinator.runtime.release.UnattendedUpgrades.Choice;
 import dev.rota.coordinator.script.CheckTarget;
 import dev.rota.coordinator.script.CommandRun;
 import dev.rota.coordinator.script.CommandRun.State;
@@ -84,6 +89,7 @@ public final class ScriptRunner {
     private final ScriptChecks questions;
     private final CommandSteps commands;
     private final ApprovalPolicy approvals;
+    private final WorkQueue queue;
     private final Announcements announcements;
     private final Clock clock;
     private final ClockSkewMonitor clocks;
@@ -109,6 +115,7 @@ public final class ScriptRunner {
         this.questions = questions;
         this.commands = commands;
         this.approvals = approvals;
+        this.queue = new WorkQueue(plans.upgrades().config());
         this.announcements = announcements;
         this.clock = clock;
         this.clocks = clocks;
@@ -148,7 +155,7 @@ public final class ScriptRunner {
         } else if (rest != null && rest.revision() == run.revision() && now().isBefore(rest.until())) {
             return;
         }
-        boolean idle = RunActivity.idle(tip, run, now());
+        boolean idle = queue.idle(tip, run, now());
         Optional<CommandRun> undo = run.commands().nextUndo().filter(any -> idle);
         if (undo.isPresent()) {
             restart(run, undo.get(), State.UNDOING);
@@ -162,13 +169,12 @@ public final class ScriptRunner {
         if (!run.begins() || run.cleansUp() || begun(run).isPresent()) {
             return Optional.empty();
         }
-        Optional<String> revoked =
-                approvals.revokedSince(run.by(), run.authorizedAt()).or(() -> approvals.endedAtProvider(run.by()));
+        Optional<String> revoked = revoked(run);
         if (revoked.isPresent()) {
             return Optional.of(new RunEvent.Halted(DiagnosticCode.SCRIPT_BLOCKED.name(), revoked.get(), now()));
         } else if (idle || run.work().isEmpty()) {
             return Optional.empty();
-        } else if (run.step().flatMap(Script.Step::command).isPresent() && !admitted(tip, run)) {
+        } else if (mustWait(tip, run)) {
             return Optional.of(new RunEvent.Closed(now()));
         }
         return run.failedRedo()
@@ -178,6 +184,17 @@ public final class ScriptRunner {
                         now()));
     }
 
+    private Optional<String> revoked(Run run) {
+        return approvals.revokedSince(run.by(), run.authorizedAt()).or(() -> approvals.endedAtProvider(run.by()));
+    }
+
+    /** An operation waits for the calendar in its rollout, which prepares meanwhile. */
+    private boolean mustWait(CoordinatorState tip, Run run) {
+        Script.Step step = run.step().orElseThrow();
+        return (step.command().isPresent() && !calendarAdmits(tip, run))
+                || (step.cluster().isPresent() && queue.busy(tip, run, now()).isPresent());
+    }
+
     private void proceed(CoordinatorState tip, Run run, boolean idle) {
         Optional<CommandRun> redo =
                 run.nextRedo().filter(any -> !idle && run.failedRedo().isEmpty() && RunActivity.needsEffects(tip, run));
@@ -185,7 +202,7 @@ public final class ScriptRunner {
             restart(run, redo.get(), State.RUNNING);
         } else if (run.work().isPresent()) {
             work(run, run.work().get());
-        } else if (run.status() instanceof RunStatus.Waiting && admitted(tip, run)) {
+        } else if (run.status() instanceof RunStatus.Waiting && !idle && calendarAdmits(tip, run)) {
             happened(run, new RunEvent.Opened(now()));
         }
     }
@@ -226,7 +243,7 @@ public final class ScriptRunner {
         return state.get().calendar().globalPause().isPresent() && run.begins();
     }
 
-    private boolean admitted(CoordinatorState tip, Run run) {
+    private boolean calendarAdmits(CoordinatorState tip, Run run) {
         boolean clockTrusted =
                 run.script().window().isEmpty() || clocks.problem().isEmpty();
         return clockTrusted
@@ -310,17 +327,36 @@ public final class ScriptRunner {
             happened(run, aborted(a));
         } else {
             var unused = plans.plan(resumed(run, what), false, LatestReleases.Lookup.RECENT, run.by())
-                    .thenCompose(plan -> unlessChanged(run, () -> rollouts.apply(id(run), plan.id(), run.by())))
-                    .whenComplete((rollout, failure) -> loop.execute(() -> {
+                    .thenCompose(choice -> carryOut(run, what, choice))
+                    .whenComplete((passedOver, failure) -> loop.execute(() -> {
                         busy.remove(run.id());
-                        if (failure == null || begun(run).isPresent()) {
+                        if (begun(run).isPresent()) {
                             look();
-                        } else {
+                        } else if (failure != null) {
                             refused(run, failure);
+                        } else {
+                            passedOver.ifPresent(why ->
+                                    happened(run, ended(ScriptStepResult.Outcome.SKIPPED, why.code(), why.sentence())));
                         }
                     }));
             busy.add(run.id());
         }
+    }
+
+    /** Reports what is passed over, and applies the plan if there is one. Without one, returns why. */
+    private CompletableFuture<Optional<PassedOver>> carryOut(Run run, Task.Operation what, Choice choice) {
+        CompletableFuture<?> reported = choice.beyond()
+                .flatMap(why -> ScriptNotices.passedOver(state.get(), run.script(), what.cluster(), why, now()))
+                .<CompletableFuture<?>>map(notice -> proposer.submit(() -> proposer.propose(notice)))
+                .orElseGet(() -> CompletableFuture.completedFuture(true));
+        return reported.thenCompose(done -> choice.plan()
+                .map(plan -> unlessChanged(
+                                run,
+                                () -> plans.upgrades()
+                                        .latest()
+                                        .discardIfStale(plan, rollouts.apply(id(run), plan.id(), run.by())))
+                        .thenApply(rollout -> Optional.<PassedOver>empty()))
+                .orElseGet(() -> CompletableFuture.completedFuture(choice.beyond())));
     }
 
     /** A resumed upgrade keeps its release. After a failure, {@code latest} would pass over it, and the step would seem to succeed. */
@@ -329,6 +365,7 @@ public final class ScriptRunner {
                 .filter(any -> what.toLatest())
                 .flatMap(attempt -> Stream.ofNullable(state.get().requests().get(attempt)))
                 .flatMap(rollout -> state.get().rollout(rollout).stream())
+                .filter(rollout -> !RunActivity.replaced(rollout))
                 .map(RolloutState::plan)
                 .filter(plan -> plan.cluster().equals(what.cluster())
                         && plan.operation().kind() == OperationKind.UPGRADE)
@@ -388,14 +425,14 @@ public final class ScriptRunner {
         }
     }
 
-    /** Whether the refusal may be transient, and has not lasted too long. */
+    /** Whether the refusal may be transient, and has not lasted too long. A busy cluster is never a failure. */
     private boolean mayPass(Run run, Refusal no) {
         boolean passes = no.kind() == Refusal.Kind.UNAVAILABLE || PASSING.contains(no.code());
         Rest rest = resting.get(run.id());
-        return passes
-                && (rest == null
-                        || rest.revision() != run.revision()
-                        || now().isBefore(rest.first().plus(PATIENCE)));
+        boolean patient = rest == null
+                || rest.revision() != run.revision()
+                || now().isBefore(rest.first().plus(PATIENCE));
+        return RefusalCode.CLUSTER_BUSY.matches(no.code()) || (passes && patient);
     }
 
     /** Whether the refusal means that the step's desired state is already reached. */
@@ -413,14 +450,39 @@ public final class ScriptRunner {
                             DiagnosticCode.ROLLOUT_FAILED.name(),
                             "rollout " + id + " is no longer in the history"));
         } else if (rollout.get().status() instanceof RolloutStatus.Succeeded) {
-            happened(run, done());
+            happened(
+                    run,
+                    ended(
+                            ScriptStepResult.Outcome.DONE,
+                            "",
+                            beyond(run, rollout.get().plan())));
+        } else if (RunActivity.replaced(rollout.get())
+                && run.status() instanceof RunStatus.Working
+                && revoked(run).isEmpty()) {
+            happened(run, new RunEvent.Replaced(now()));
         } else if (rollout.get().status().ended()) {
             happened(
                     run,
                     ended(ScriptStepResult.Outcome.FAILED, DiagnosticCode.ROLLOUT_FAILED.name(), badly(rollout.get())));
         } else if (run.status() instanceof RunStatus.Aborting a) {
             abort(run, a, rollout.get());
+        } else if (revoked(run).isEmpty()) {
+            RunActivity.unattendedAnswer(state.get(), run, rollout.get(), now())
+                    .ifPresent(answer -> control(run, rollout.get(), answer, RolloutStatus.Aborted.BY_SCHEDULER));
         }
+    }
+
+    /** Names the releases that an upgrade to the latest has left out. */
+    private String beyond(Run run, Plan plan) {
+        boolean toLatest = run.step()
+                .flatMap(Script.Step::operation)
+                .filter(Task.Operation::toLatest)
+                .isPresent();
+        List<Version> newer = toLatest ? plans.upgrades().latest().after(plan.cluster(), plan.to()) : List.of();
+        return newer.isEmpty()
+                ? ""
+                : "installed " + plan.to() + "; 'rota upgrade " + plan.cluster() + " --to "
+                        + newer.get(newer.size() - 1) + "' installs the newest release";
     }
 
     private static String badly(RolloutState r) {
@@ -437,15 +499,18 @@ public final class ScriptRunner {
         boolean decided = r.status() instanceof RolloutStatus.Held h
                 ? h.asked().isPresent()
                 : r.status() instanceof RolloutStatus.Stopping s && s.abort();
-        if (decided) {
-            return;
+        if (!decided) {
+            control(run, r, held ? Event.Control.PAUSE : Event.Control.ABORT, a.by());
         }
+    }
+
+    private void control(Run run, RolloutState r, Event.Control control, String by) {
         // No request id: the state says whether it is done.
-        var unused = rollouts.control("", r.id(), held ? Event.Control.PAUSE : Event.Control.ABORT, a.by())
+        var unused = rollouts.control("", r.id(), control, by)
                 .whenComplete((done, failure) -> loop.execute(() -> {
                     busy.remove(run.id());
                     if (failure != null) {
-                        LOG.warn("run {}: cannot abort rollout {}: {}", run.id(), r.id(), Futures.reason(failure));
+                        LOG.warn("run {}: cannot control rollout {}: {}", run.id(), r.id(), Futures.reason(failure));
                         rest(run);
                     }
                 }));

@@ -1,20 +1,25 @@
 package dev.rota.coordinator.runtime.script;
 
 import com.google.common.collect.Streams;
+import dev.rota.contract.protocol.OperationKind;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.calendar.Opening;
 import dev.rota.coordinator.calendar.Openings;
 import dev.rota.coordinator.domain.calendar.Window;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.script.CommandRun;
 import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.StandingScript;
+import dev.rota.coordinator.script.Task;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -116,6 +121,13 @@ public final class StandingScripts {
         return script;
     }
 
+    /** What the script waits for on its cluster although its window is open. */
+    public Optional<String> queued(StandingScript standing) {
+        return due(standing)
+                .filter(opening -> opening.covers(clock.now()))
+                .flatMap(any -> new WorkQueue(config).busy(state.get(), standing.script(), clock.now()));
+    }
+
     /** The first opening that the script has neither used nor missed. One that was over before its window was last changed does not count. */
     public Optional<Opening> due(StandingScript standing) {
         Window window = state.get().calendar().windows().get(standing.script().window());
@@ -139,13 +151,31 @@ public final class StandingScripts {
         return Optional.of("window " + window + cause + ", or remove the script");
     }
 
+    /** Whether the next run could do harm: a command's effect is unknown, or it would repeat a change that had to be rolled back. */
+    private boolean needsAnswer(Run run) {
+        boolean rolledBack = run.status() instanceof RunStatus.Stopped stopped
+                && state.get()
+                        .rollout(stopped.end().rollout())
+                        // The planner does not repeat such an upgrade.
+                        .filter(r -> r.plan().operation().keepsReleaseAndData())
+                        .filter(r -> r.plan().operation().kind() != OperationKind.BACKUP)
+                        .filter(r -> r.status() instanceof RolloutStatus.RolledBack)
+                        .isPresent();
+        boolean unknown = !run.commands().in(CommandRun.State.UNKNOWN).isEmpty();
+        return run.awaitsAnswer() && (run.hasFailedUndo() || unknown || rolledBack);
+    }
+
     /** Why the script needs an operator before it can run again. */
     public Optional<String> obstacle(StandingScript standing) {
         ApprovalPolicy policy = new ApprovalPolicy(state, config);
         return policy.revokedSince(standing.by(), standing.submittedAt())
                 .map(revoked -> revoked + "; another operator must submit the script again")
                 .or(() -> policy.unconfirmed(standing.by(), standing.submittedAt(), clock.now()))
-                .or(() -> standing.script().clusters().stream()
+                .or(() -> standing.script().allSteps().stream()
+                        .filter(step -> step.operation()
+                                .filter(Task.Operation::toLatest)
+                                .isEmpty())
+                        .flatMap(step -> step.cluster().stream())
                         .filter(config::requiresApproval)
                         .findFirst()
                         .map(cluster -> "cluster " + cluster
@@ -155,7 +185,7 @@ public final class StandingScripts {
                 .or(() -> state.get()
                         .runs()
                         .blocking(standing.name())
-                        .filter(Run::awaitsAnswer)
+                        .filter(this::needsAnswer)
                         .map(run -> "run " + run.id() + " has failed, and no operator has answered; see 'rota why "
                                 + run.id() + "'"));
     }

@@ -14,8 +14,9 @@ import dev.rota.coordinator.explain.LiveCauses;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
-import dev.rota.coordinator.runtime.script.RunAdmission;
+import dev.rota.coordinator.runtime.script.WorkQueue;
 import dev.rota.coordinator.script.CommandRun;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
@@ -48,12 +49,15 @@ public final class RunViews {
     private final StateReader state;
     private final AgentRegistry agents;
     private final LiveRolloutViews rollouts;
+    private final WorkQueue queue;
     private final Clock clock;
 
-    public RunViews(StateReader state, AgentRegistry agents, LiveRolloutViews rollouts, Clock clock) {
+    public RunViews(
+            StateReader state, ClusterConfig config, AgentRegistry agents, LiveRolloutViews rollouts, Clock clock) {
         this.state = state;
         this.agents = agents;
         this.rollouts = rollouts;
+        this.queue = new WorkQueue(config);
         this.clock = clock;
     }
 
@@ -125,7 +129,8 @@ public final class RunViews {
         } else if (view.hasBarred()) {
             Barred barred = view.getBarred();
             String next = barred.hasNext() ? "; it resumes at " + TimeCodec.instant(barred.getNext()) : "";
-            return b.setWaitingFor("the calendar: " + barred.getSentence() + next)
+            String what = barred.getCode().equals(CalendarAdmission.BUSY) ? "its cluster: " : "the calendar: ";
+            return b.setWaitingFor(what + barred.getSentence() + next)
                     .setSince(barred.getSince())
                     .setCode(barred.getCode())
                     .addAnswers(abort(r))
@@ -345,7 +350,7 @@ public final class RunViews {
     private Optional<Barred> barred(Run r, Optional<Rollout> rollout) {
         Calendar calendar = state.get().calendar();
         if (r.status() instanceof RunStatus.Waiting w) {
-            return barred(RunAdmission.admission(calendar, r.script(), clock.now()), w.since());
+            return barred(queue.admission(state.get(), r, clock.now()), w.since());
         } else if (r.begins()
                 && !r.cleansUp()
                 && r.manualTask().isEmpty()

@@ -60,8 +60,10 @@ public final class StandingScriptViews {
             b.mergeFrom(RolloutViews.waitingFor(Awaited.operator(view.getSentence())))
                     .setCode(DiagnosticCode.SCRIPT_BLOCKED.name());
         } else {
-            b.setWaitingFor(
-                    "the calendar: window " + view.getInWindow() + " opens at " + TimeCodec.instant(view.getNext()));
+            b.setWaitingFor(scripts.queued(standing)
+                    .map(why -> "its cluster: " + why)
+                    .orElse("the calendar: window " + view.getInWindow() + " opens at "
+                            + TimeCodec.instant(view.getNext())));
         }
         if (!standing.missed().isEmpty()) {
             b.addEvidence(standing.missed());

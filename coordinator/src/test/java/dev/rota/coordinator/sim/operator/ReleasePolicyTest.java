@@ -275,7 +275,8 @@ class ReleasePolicyTest {
                                             ? node
                                             : c.agents().node(name),
                                     c.clock())
-                            .choose(live, FOLLOWS_SHOP, watch);
+                            .choose(live, FOLLOWS_SHOP, watch)
+                            .get(0);
         } catch (Refusal no) {
             return String.valueOf(no.getMessage());
         }

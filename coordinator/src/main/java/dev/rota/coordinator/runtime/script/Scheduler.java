@@ -6,15 +6,21 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.ledger.SelfUpgradeExclusion;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.release.PolicyPlans;
 import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.RunEvent;
 import dev.rota.coordinator.script.Runs;
 import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.StandingScript;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +28,21 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts the runs of standing scripts on the leader, and reports the openings that they miss. Confined to the event loop. */
-public final class StandingScheduler {
+/**
+ * Starts unattended work on the leader, in the order of the {@link WorkQueue}: the runs of standing scripts, and then the upgrades of release
+ * policies. Reports the openings that a script misses. Confined to the event loop.
+ */
+public final class Scheduler {
 
-    private static final Logger LOG = LoggerFactory.getLogger(StandingScheduler.class);
+    private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+
+    /** A window that is changed this soon after a run has started does not repeat that run. */
+    private static final Duration SAME_NIGHT = Duration.ofHours(12);
 
     private final StateReader state;
     private final Proposer proposer;
+    private final ClusterConfig config;
+    private final WorkQueue queue;
     private final StandingScripts scripts;
     private final ClockSkewMonitor clocks;
     private final Clock clock;
@@ -36,15 +50,32 @@ public final class StandingScheduler {
     /** When each script is due, for the calendar and the script that it was computed from. Expanding a recurrence rule takes time. */
     private final Map<String, Due> due = new HashMap<>();
 
+    /** What each script that is due has last waited for on its cluster. */
+    private final Map<String, String> queued = new HashMap<>();
+
+    private Optional<PolicyPlans> policies = Optional.empty();
+
     private record Due(StandingScript standing, Calendar calendar, Optional<Opening> opening) {}
 
-    public StandingScheduler(
-            StateReader state, Proposer proposer, StandingScripts scripts, ClockSkewMonitor clocks, Clock clock) {
+    public Scheduler(
+            StateReader state,
+            ClusterConfig config,
+            Proposer proposer,
+            StandingScripts scripts,
+            ClockSkewMonitor clocks,
+            Clock clock) {
         this.state = state;
+        this.config = config;
+        this.queue = new WorkQueue(config);
         this.proposer = proposer;
         this.scripts = scripts;
         this.clocks = clocks;
         this.clock = clock;
+    }
+
+    /** Until this is called, no release policy runs. */
+    public void use(PolicyPlans plans) {
+        policies = Optional.of(plans);
     }
 
     /** Call it on the leader. */
@@ -63,6 +94,17 @@ public final class StandingScheduler {
                     .filter(opening -> !standing.paused() && !clock.now().isBefore(opening.from()))
                     .ifPresent(opening -> serve(standing, opening));
         }
+        policies.ifPresent(plans -> config.releases()
+                .policies()
+                .forEach((name, policy) -> config.inventory()
+                        .cluster(name)
+                        .ifPresent(cluster ->
+                                plans.advance(cluster, policy, upgrade -> queue.busy(tip(), upgrade, clock.now())))));
+    }
+
+    /** Includes the runs that this tick has started. */
+    private CoordinatorState tip() {
+        return proposer.tip().orElseGet(state::get);
     }
 
     private Optional<Opening> due(StandingScript standing, Calendar calendar) {
@@ -90,15 +132,38 @@ public final class StandingScheduler {
             // A run that has waited for this opening uses it. A second one would repeat its work.
             commit(standing, List.of(served(standing, opening)));
         } else if (open
-                && earlier.isEmpty()
+                && earlier.filter(run -> !hasFailed(run)).isEmpty()
                 && scripts.obstacle(standing).isEmpty()
-                && state.get().runs().unfinished().size() < Runs.MAX_UNFINISHED) {
-            commit(standing, List.of(new Entry.RunStarted("", script, standing.by(), now), served(standing, opening)));
+                && !isQueued(script)
+                && (earlier.isPresent() || tip().runs().unfinished().size() < Runs.MAX_UNFINISHED)) {
+            commit(
+                    standing,
+                    earlier.map(run -> List.of(superseded(run)))
+                            .orElseGet(() -> List.of(
+                                    new Entry.RunStarted("", script, standing.by(), now), served(standing, opening))));
         }
     }
 
+    private boolean isQueued(Script script) {
+        Optional<String> busy = queue.busy(tip(), script, clock.now());
+        queued.compute(script.name(), (name, before) -> busy.orElse(null));
+        return busy.isPresent();
+    }
+
+    private static boolean hasFailed(Run run) {
+        return run.awaitsAnswer() && run.commands().settled();
+    }
+
+    /** The failure of an earlier run has been reported, and its cause may be gone. */
+    private Entry superseded(Run failed) {
+        String by = RolloutStatus.Aborted.BY_SCHEDULER;
+        RunEvent answer =
+                failed.ended() ? new RunEvent.Confirmed(by, clock.now()) : new RunEvent.Aborted(by, clock.now());
+        return new Entry.RunChanged("", failed.id(), failed.revision(), answer);
+    }
+
     private boolean continues(Run run) {
-        return !run.cleansUp() && !RunActivity.idle(state.get(), run, clock.now());
+        return !run.cleansUp() && !queue.idle(state.get(), run, clock.now());
     }
 
     /** After a long outage, one notification stands for all openings that are over. */
@@ -121,7 +186,11 @@ public final class StandingScheduler {
     private String cause(StandingScript standing, Opening opening) {
         Calendar calendar = state.get().calendar();
         return scripts.obstacle(standing)
-                .or(() -> state.get().runs().blocking(standing.name()).map(run -> "run " + run.id() + " had not ended"))
+                .or(() -> state.get()
+                        .runs()
+                        .blocking(standing.name())
+                        .filter(run -> !hasFailed(run))
+                        .map(run -> "run " + run.id() + " had not ended"))
                 .or(() -> Optional.of(RunAdmission.admission(
                                         calendar,
                                         standing.script(),
@@ -129,14 +198,13 @@ public final class StandingScheduler {
                                 .sentence())
                         .filter(why -> !why.isEmpty()))
                 .or(() -> SelfUpgradeExclusion.active(state.get()).map(any -> "a self-upgrade had not ended"))
+                .or(() -> Optional.ofNullable(queued.remove(standing.name())))
                 .orElse("no coordinator could start it");
     }
 
-    private static Entry served(StandingScript standing, Opening opening) {
-        return new Entry.StandingChanged(
-                "",
-                standing.name(),
-                Optional.of(standing.servedUntil(opening.from().plusSeconds(1), "")));
+    private Entry served(StandingScript standing, Opening opening) {
+        Instant until = Collections.min(List.of(opening.to(), clock.now().plus(SAME_NIGHT)));
+        return new Entry.StandingChanged("", standing.name(), Optional.of(standing.servedUntil(until, "")));
     }
 
     private void commit(StandingScript standing, List<Entry> entries) {

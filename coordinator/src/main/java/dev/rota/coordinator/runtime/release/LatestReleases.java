@@ -1,4 +1,4 @@
-package dev.rota.coordinator.runtime.script;
+package dev.rota.coordinator.runtime.release;
 
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.version.Version;
@@ -6,23 +6,24 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PolicyConditions;
-import dev.rota.coordinator.runtime.release.ReleaseFetcher;
-import dev.rota.coordinator.runtime.release.ReleaseWatches;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
-/** Finds and fetches the release that {@code to: latest} means, among those of the cluster's source and of the catalogue. Thread-safe. */
+/** Finds and fetches the releases that {@code to: latest} may mean, among those of the cluster's source and of the catalogue. Thread-safe. */
 public final class LatestReleases {
 
     /** A step trusts a check of this age, so that it installs what the check before its window has examined. */
@@ -34,10 +35,13 @@ public final class LatestReleases {
     private final Clock clock;
     private volatile Optional<Sources> sources = Optional.empty();
 
+    /** The stored plans that only the survey of their start has found to be stale. */
+    private final Set<String> discarded = ConcurrentHashMap.newKeySet();
+
     private record Sources(ReleaseWatches watches, ReleaseFetcher fetcher) {}
 
     /** How much a lookup may do. */
-    enum Lookup {
+    public enum Lookup {
         /** Reads what is known, and changes nothing. */
         RECORDED,
         /** Checks the source unless that was done recently, and fetches the release. */
@@ -58,12 +62,12 @@ public final class LatestReleases {
         sources = Optional.of(new Sources(watches, fetcher));
     }
 
-    /** Fails with {@code ALREADY_THERE} if there is nothing new. A source that cannot be checked is a failure. */
-    CompletableFuture<Version> find(String clusterName, Lookup lookup) {
+    /** The permitted releases, newest first. Fails with {@code ALREADY_THERE} if there is none, and if the source cannot be checked. */
+    public CompletableFuture<List<Version>> find(String clusterName, Lookup lookup) {
         return CompletableFuture.completedFuture(clusterName)
                 .thenApply(name -> Futures.unchecked(() -> config.cluster(name)))
-                .thenCompose(cluster -> watch(cluster, lookup)
-                        .thenCompose(watch -> Futures.unchecked(() -> choose(cluster, watch, lookup))));
+                .thenCompose(cluster ->
+                        watch(cluster, lookup).thenApply(watch -> Futures.unchecked(() -> permitted(cluster, watch))));
     }
 
     private CompletableFuture<Optional<ReleaseWatch>> watch(Inventory.Cluster cluster, Lookup lookup) {
@@ -79,8 +83,7 @@ public final class LatestReleases {
                 .orElseGet(() -> CompletableFuture.completedFuture(known));
     }
 
-    private CompletableFuture<Version> choose(Inventory.Cluster cluster, Optional<ReleaseWatch> watch, Lookup lookup)
-            throws Refusal {
+    private List<Version> permitted(Inventory.Cluster cluster, Optional<ReleaseWatch> watch) throws Refusal {
         Optional<String> problem = watch.map(ReleaseWatch::problem).filter(text -> !text.isEmpty());
         if (problem.isPresent()) {
             throw new Refusal(
@@ -89,9 +92,12 @@ public final class LatestReleases {
                     "the latest release for " + cluster.name() + " is unknown: " + problem.get()
                             + "; see 'rota releases check " + cluster.name() + "'");
         }
+        return conditions.latest(cluster, offers(cluster, watch));
+    }
+
+    private Map<Version, Instant> offers(Inventory.Cluster cluster, Optional<ReleaseWatch> watch) {
         Map<Version, Instant> offers =
                 new TreeMap<>(watch.map(ReleaseWatch::offers).orElseGet(TreeMap::new));
-        Set<Version> fromSource = Set.copyOf(offers.keySet());
         for (Release release : state.get().releasesOf(cluster.recipe())) {
             // What Rota has fetched by itself counts only while the source still offers it.
             if (release.hasFile()
@@ -100,13 +106,50 @@ public final class LatestReleases {
                 offers.putIfAbsent(release.version(), release.addedAt());
             }
         }
-        Version latest = conditions.latest(cluster, offers);
-        boolean missing = state.get().release(cluster.recipe(), latest).isEmpty();
-        return sources.filter(any ->
-                        fromSource.contains(latest) && (lookup == Lookup.FRESH || (lookup == Lookup.RECENT && missing)))
-                .map(found -> found.fetcher()
-                        .fetch(cluster, Optional.of(latest), ReleasePolicy.AUTHOR)
-                        .thenApply(ReleaseFetcher.Fetched::version))
-                .orElseGet(() -> CompletableFuture.completedFuture(latest));
+        return offers;
+    }
+
+    /** The releases after this one that the cluster could have, oldest first. */
+    public List<Version> after(String clusterName, Version installed) {
+        return config.inventory()
+                .cluster(clusterName)
+                .map(cluster -> conditions.available(
+                        cluster,
+                        offers(cluster, state.get().registry().watch(cluster)).keySet(),
+                        installed))
+                .orElse(List.of());
+    }
+
+    /** Adds a release of the source to the catalogue, as far as the lookup allows. */
+    CompletableFuture<?> fetch(String clusterName, Version release, Lookup lookup) {
+        Optional<Inventory.Cluster> offering = config.inventory()
+                .cluster(clusterName)
+                .filter(cluster -> state.get()
+                        .registry()
+                        .watch(cluster)
+                        .filter(watch -> watch.offers().containsKey(release))
+                        .isPresent());
+        boolean missing = offering.flatMap(cluster -> state.get().release(cluster.recipe(), release))
+                .isEmpty();
+        boolean fetches = lookup == Lookup.FRESH || (lookup == Lookup.RECENT && missing);
+        return fetches && offering.isPresent() && sources.isPresent()
+                ? sources.get().fetcher().fetch(offering.get(), Optional.of(release), ReleasePolicy.AUTHOR)
+                : CompletableFuture.completedFuture(true);
+    }
+
+    /** Keeps a plan from being chosen again if applying it shows that it is stale. */
+    public <T> CompletableFuture<T> discardIfStale(Plan plan, CompletableFuture<T> applied) {
+        return applied.whenComplete((rollout, failure) -> {
+            if (failure != null
+                    && Futures.cause(failure) instanceof Refusal no
+                    && RefusalCode.STALE_PLAN.matches(no.code())) {
+                discarded.retainAll(state.get().plans().keySet());
+                discarded.add(plan.id());
+            }
+        });
+    }
+
+    boolean discarded(String plan) {
+        return discarded.contains(plan);
     }
 }
