@@ -370,7 +370,9 @@ public final class RolloutHistory {
                             new SavedBackup(
                                     r.id(),
                                     done.id(),
-                                    done.hop().from(),
+                                    r.plan().operation() instanceof Operation.Backup
+                                            ? r.plan().member(node).version()
+                                            : done.hop().from(),
                                     backup,
                                     r.plan().sharedBackupNode(done.hop()).orElse(node)));
                 }

@@ -10,7 +10,7 @@ public sealed interface RunEvent {
     /** The window is open, and the cluster is free. */
     record Opened(Instant at) implements RunEvent {}
 
-    /** The calendar or other work on the cluster keeps the step from starting. */
+    /** The calendar or other work on the cluster keeps the step from starting, or the step's stale rollout was ended. */
     record Closed(Instant at) implements RunEvent {}
 
     /** A command or an undo is about to start, or has ended. */
@@ -24,9 +24,6 @@ public sealed interface RunEvent {
 
     /** The condition of the step holds. */
     record ConditionHeld(Instant at) implements RunEvent {}
-
-    /** The step's rollout was ended because its plan is stale. The step waits, and is planned again. */
-    record Replaced(Instant at) implements RunEvent {}
 
     /** The step has started a rollout. */
     record RolloutBegun(String rollout, Instant at) implements RunEvent {}

@@ -136,17 +136,17 @@ public final class RunMachine {
                             : aborted(run, w, e.by(), e.at()));
         } else if (event instanceof RunEvent.ConditionHeld e && w.asking()) {
             return new Move.To(run.withStatus(new Working(w.attempt(), false, "", e.at())));
-        } else if (event instanceof RunEvent.TaskEnded e && (!w.asking() || e.outcome() == Outcome.SKIPPED)) {
+        } else if (event instanceof RunEvent.TaskEnded e && mayEnd(run, w, e.outcome())) {
             ScriptStepResult end = end(w, e);
             boolean stops = e.outcome() == Outcome.FAILED
                     && run.step().filter(Script.Step::continues).isEmpty();
             return new Move.To(stops ? run.cleanUp(new Stopped(end), e.at()) : run.after(end));
         } else if (event instanceof RunEvent.Halted e && w.rollout().isEmpty()) {
             return new Move.To(halted(run, w, e));
-        } else if (event instanceof RunEvent.Closed e && w.rollout().isEmpty()) {
-            return new Move.To(run.withStatus(new Waiting(w.attempt(), e.at())));
-        } else if (event instanceof RunEvent.Replaced e && !w.rollout().isEmpty()) {
-            return new Move.To(run.withStatus(new Waiting(w.attempt() + 1, e.at())));
+        } else if (event instanceof RunEvent.Closed e) {
+            // An attempt starts at most one rollout.
+            int attempt = w.rollout().isEmpty() ? w.attempt() : w.attempt() + 1;
+            return new Move.To(run.withStatus(new Waiting(attempt, e.at())));
         } else if (event instanceof RunEvent.RolloutBegun e && begins(run, w)) {
             return new Move.To(run.withStatus(begun(w, e)));
         } else if (event instanceof RunEvent.Confirmed e && run.manualTask().isPresent()) {
@@ -154,6 +154,11 @@ public final class RunMachine {
                     run.after(end(w, new RunEvent.TaskEnded(Outcome.DONE, "", "confirmed by " + e.by(), e.at()))));
         }
         return rejected(run, event);
+    }
+
+    /** A step is skipped for its condition. An operation is also skipped if its plan needs an operator. */
+    private static boolean mayEnd(Run run, Working w, Outcome outcome) {
+        return outcome == Outcome.SKIPPED ? w.asking() || begins(run, w) : !w.asking();
     }
 
     private static Run halted(Run run, Working w, RunEvent.Halted e) {

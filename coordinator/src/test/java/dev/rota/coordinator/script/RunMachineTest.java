@@ -100,6 +100,7 @@ class RunMachineTest {
                 .containsExactly(
                         "rollout begun -> Working 2 by chat-1",
                         "done -> Working 3",
+                        "skipped -> Working 3",
                         "failed -> Stopped 2",
                         "aborted -> Aborting 2");
         assertThat(fits(after(begin(FOUR), "done", "rollout begun")))

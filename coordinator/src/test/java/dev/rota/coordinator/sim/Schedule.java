@@ -38,7 +38,7 @@ public final class Schedule {
     }
 
     /** Leaves out a time in which nothing happens but what happens all the time; what is due later is due when it was. */
-    void skip(long untilMs) {
+    public void skip(long untilMs) {
         long by = untilMs - nowMs;
         List<Item> all = new ArrayList<>(items);
         items.clear();

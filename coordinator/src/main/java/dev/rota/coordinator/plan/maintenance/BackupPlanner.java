@@ -33,7 +33,7 @@ public final class BackupPlanner {
                     RefusalCode.RECIPE_UNFIT, "the recipe " + in.recipe().name() + " has no phase backup");
         }
         SameVersionPlan staying = new SameVersionPlan(in, request);
-        Optional<Refused> refused = staying.refused(false);
+        Optional<Refused> refused = staying.notReady(false);
         if (refused.isPresent()) {
             return refused.get();
         }

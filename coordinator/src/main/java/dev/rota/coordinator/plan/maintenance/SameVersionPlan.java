@@ -28,9 +28,13 @@ final class SameVersionPlan {
 
     /** Why no plan can be made for the cluster; empty if it is ready. */
     Optional<Refused> refused(boolean needsProduct) {
+        return notReady(needsProduct).or(this::mixed);
+    }
+
+    /** The same for work that takes no turns, so that the nodes may run different releases. */
+    Optional<Refused> notReady(boolean needsProduct) {
         return (needsProduct ? in.notReady() : in.notReady(request.options().selection()))
-                .or(() -> MonitoringPlanner.refused(in, request))
-                .or(this::mixed);
+                .or(() -> MonitoringPlanner.refused(in, request));
     }
 
     private Optional<Refused> mixed() {

@@ -21,6 +21,7 @@ import dev.rota.coordinator.domain.inventory.Neighbour;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.monitoring.BlockerResult;
 import dev.rota.coordinator.domain.monitoring.ExternalCheckResults;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
@@ -584,6 +585,11 @@ public final class Dispatcher {
         Version own = rollout.versionBefore(step.key().node());
         Version previous = own.compareTo(hop.from()) > 0 && own.compareTo(hop.to()) < 0 ? own : hop.from();
         v.put(Values.RELEASE_PREVIOUS, (step.back() ? hop.to() : previous).text());
+        if (plan.operation() instanceof Operation.Backup) {
+            // Between two turns of an upgrade, the nodes run different releases.
+            v.put(Values.RELEASE_VERSION, own.text());
+            v.put(Values.RELEASE_PREVIOUS, own.text());
+        }
 
         if (step.key().phase() == Phase.MIGRATE && !step.back()) {
             recipes.apply(plan)

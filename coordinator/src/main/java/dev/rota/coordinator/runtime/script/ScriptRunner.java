@@ -459,7 +459,7 @@ public final class ScriptRunner {
         } else if (RunActivity.replaced(rollout.get())
                 && run.status() instanceof RunStatus.Working
                 && revoked(run).isEmpty()) {
-            happened(run, new RunEvent.Replaced(now()));
+            happened(run, new RunEvent.Closed(now()));
         } else if (rollout.get().status().ended()) {
             happened(
                     run,

@@ -259,18 +259,19 @@ final class Generator {
             case 11 ->
                 List.of("rota hold --all", "settle", "sleep 10", "rota hold --release")
                         .forEach(this::line);
-            case 12 -> urgentWork();
+            case 12 -> otherWork();
             default -> stepFault();
         }
     }
 
-    private void urgentWork() {
+    private void otherWork() {
         line("rota windows add night --short --replace");
         line("settle");
         if (shop.has(Trait.CONFIGURATION)) {
             line("edit all good reload");
         }
-        line(shop.has(Trait.CONFIGURATION) ? "rota reconfigure shop --apply" : "rota reload shop --apply");
+        String change = shop.has(Trait.CONFIGURATION) ? "reconfigure" : "reload";
+        line("rota " + pick(change, "backup", "restart") + " shop" + option(30, "--in-window night") + " --apply");
     }
 
     private void commandFault() {

@@ -191,7 +191,7 @@ final class OperatorWorld extends Site {
     @Override
     protected void onCommit(int index) {
         Optional<RolloutState> before = newest;
-        // Urgent work comes before the rollout that it has overtaken.
+        // The rollout at work comes before those that wait.
         newest = committed()
                 .active(ShopRecipe.NAME)
                 .or(() -> committed().inOrder().stream()
@@ -199,6 +199,7 @@ final class OperatorWorld extends Site {
                         .reduce((a, b) -> b));
         try {
             commands.committed(committed());
+            oracle.oneAtWork(committed());
             if (!depot.members().isEmpty()) {
                 committed()
                         .active(Depot.NAME)

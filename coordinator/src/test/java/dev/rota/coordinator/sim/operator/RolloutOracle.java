@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.catalogue.ReleasePolicy;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.rollout.engine.PendingEffects;
@@ -96,7 +97,9 @@ final class RolloutOracle {
             world.trace(() -> r.id() + " ends as " + r.status().label() + ": " + world.shop());
             doubtUnconfirmedMigrations(r);
             requireReturned(r);
-            world.source().ended(r);
+            if (!(r.status() instanceof RolloutStatus.Aborted abort && abort.replaced())) {
+                world.source().ended(r);
+            }
             world.edits().ended(r);
             if (r.status() instanceof RolloutStatus.Succeeded) {
                 succeeded(r);
@@ -118,6 +121,19 @@ final class RolloutOracle {
                         .forEach(tests -> {
                             throw new Breach("a slow smoke test causes a rollback", r.id() + ", " + tests);
                         }));
+    }
+
+    /** Of a cluster's rollouts, only one has steps in progress, apart from the undo steps of an abort. */
+    void oneAtWork(CoordinatorState state) {
+        List<RolloutState> working = ClusterQueue.of(state, ShopRecipe.NAME).stream()
+                .filter(r ->
+                        PendingEffects.of(r).stream().anyMatch(e -> e instanceof Effect.RunStep step && !step.undo()))
+                .toList();
+        if (working.size() > 1) {
+            throw new Breach(
+                    "two rollouts work on one cluster",
+                    working.stream().map(RolloutState::id).toList().toString());
+        }
     }
 
     /** Checks the rollouts of both products. */

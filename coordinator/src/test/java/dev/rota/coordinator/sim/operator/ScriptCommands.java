@@ -14,9 +14,10 @@ import dev.rota.wire.operator.v1.ScriptProblem;
 import dev.rota.wire.operator.v1.ScriptStep;
 import dev.rota.wire.operator.v1.StandingControl;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Runs {@code rota run}. Instead of a file it takes the steps of the script {@code nightly}, as words. */
+/** Runs {@code rota run}. Instead of a file it takes the steps as words. The script is {@code nightly} unless {@code --name} is given. */
 record ScriptCommands(OperatorWorld world, Client client) {
     static final Identity.Operator AUTHOR = new Identity.Operator("cleo", Role.OPERATOR);
     private static final String NAME = "nightly";
@@ -27,7 +28,7 @@ record ScriptCommands(OperatorWorld world, Client client) {
             case "confirm", "retry", "abort" -> control(RunControl.valueOf("RUN_CONTROL_" + verb));
             case "pause", "resume", "remove" -> {
                 var q = ControlStandingScriptRequest.newBuilder()
-                        .setName(NAME)
+                        .setName(a.at(3))
                         .setControl(StandingControl.valueOf("STANDING_CONTROL_" + verb));
                 client.call(
                         q.getControl().name(),
@@ -51,8 +52,12 @@ record ScriptCommands(OperatorWorld world, Client client) {
 
     private void submit(Arguments a) throws Refusal {
         RunScriptRequest.Builder q = RunScriptRequest.newBuilder();
-        dev.rota.wire.operator.v1.Script.Builder script = q.getScriptBuilder().setName(NAME);
-        for (String word : a.words().subList(2, a.words().size())) {
+        dev.rota.wire.operator.v1.Script.Builder script =
+                q.getScriptBuilder().setName(a.has("--name") ? a.value("--name") : NAME);
+        for (String word : a.words().stream()
+                .skip(2)
+                .takeWhile(w -> !Set.of("--name", "--window").contains(w))
+                .toList()) {
             switch (word) {
                 case "--by-author" -> {}
                 case "--in-window" -> script.setInWindow("night");
@@ -62,6 +67,9 @@ record ScriptCommands(OperatorWorld world, Client client) {
                 case "report" -> script.addFinallyStepsBuilder().getRunBuilder().setCommand(word);
                 default -> step(word, script.addStepsBuilder());
             }
+        }
+        if (a.has("--window")) {
+            script.setInWindow(a.value("--window"));
         }
         ScriptAnswer answer = client.call(
                 "RunScript",
@@ -88,6 +96,7 @@ record ScriptCommands(OperatorWorld world, Client client) {
             case "vacuum" -> b.getRunBuilder().setCommand(word).setCluster(ShopRecipe.NAME);
             case "reconfigure" ->
                 b.getOperationBuilder().setCluster(ShopRecipe.NAME).getReconfigureBuilder();
+            case "backup" -> b.getOperationBuilder().setCluster(ShopRecipe.NAME).setBackup(true);
             case "restart" ->
                 b.getOperationBuilder().setCluster(ShopRecipe.NAME).setRestart(true);
             case "compact" ->

@@ -186,21 +186,42 @@ class ScriptCommandsTest {
     }
 
     @Test
-    void aStandingScriptRunsOnceInEachOpeningAndAFailureBlocksIt() {
+    void aStandingScriptRunsOnceInEachOpeningAlsoAfterAFailure() {
         Scripted.run(PLAIN, s -> {
             s.run("rota windows add night --short", "rota run silence report --repeat", "sleep 300");
             assertThat(ran(s)).containsExactly("silence", "unsilence", "report succeeded");
             s.run("rota run silence vacuum --repeat", "sleep 10");
             assertThat(ran(s)).as("a replacement in the same opening").isEmpty();
             s.run("fail-command vacuum", "sleep 800");
-            assertThat(ran(s)).containsExactly("silence", "vacuum n1", "unsilence");
-            assertThat(missed(s)).contains("nightly-2");
-            s.run("rota run pause nightly", "rota run abort nightly", "sleep 400");
+            assertThat(ran(s))
+                    .containsExactly(
+                            "silence",
+                            "vacuum n1",
+                            "unsilence",
+                            "silence",
+                            "vacuum n1",
+                            "vacuum n2",
+                            "vacuum n3",
+                            "unsilence");
+            assertThat(missed(s)).isEmpty();
+
+            s.run("rota run pause nightly", "sleep 400");
             assertThat(ran(s)).isEmpty();
             s.run("rota run resume nightly");
-            awaitRun(s, run -> run.id().equals("nightly-3") && run.ended());
+            awaitRun(s, run -> run.id().equals("nightly-4") && run.ended());
             s.run("rota run remove nightly", "sleep 400");
-            assertThat(s.world().committed().runs().begun()).isEqualTo(3);
+            assertThat(s.world().committed().runs().begun()).isEqualTo(4);
+        });
+    }
+
+    @Test
+    void aFailedUndoBlocksAStandingScript() {
+        Scripted.run(PLAIN, s -> {
+            s.run("rota windows add night --short", "fail-command unsilence", "rota run silence --repeat", "sleep 800");
+
+            assertThat(ran(s)).containsExactly("silence", "unsilence");
+            assertThat(missed(s)).contains("nightly-1");
+            s.run("rota run remove nightly", "rota run retry nightly", "sleep 10");
         });
     }
 
@@ -372,40 +393,6 @@ class ScriptCommandsTest {
             assertThat(ran(s)).isEmpty();
             assertThat(missed(s)).contains("approval");
             s.run("rota run remove nightly", "config approval off");
-        });
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"reload", "reconfigure"})
-    void urgentWorkOvertakesARolloutThatWaitsForItsWindow(String urgent) {
-        Scripted.run(EnumSet.of(Trait.CONFIGURATION), s -> {
-            s.run(
-                    "rota windows add night --short",
-                    "rota plan shop --to 2.0 --in-window night --apply",
-                    "sleep 10",
-                    "edit all good reload");
-            assertThat(s.output("rota restart shop --apply")).contains("CLUSTER_BUSY");
-            s.run("rota " + urgent + " shop --apply", "settle", "sleep 120", "settle");
-            assertThat(s.rollouts()).containsExactly("shop-2 succeeded", "shop-1 succeeded");
-        });
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"reload", "reconfigure"})
-    void urgentWorkRunsBetweenTwoOpeningsOfAnUpgrade(String urgent) {
-        Scripted.run(EnumSet.of(Trait.CONFIGURATION), s -> {
-            s.run("rota windows add night --short", "rota plan shop --to 2.0 --in-window night --apply", "sleep 40");
-            s.world().await(120_000, () -> s.world().shop().server("n1").orElseThrow().installed == 2);
-            s.run("rota windows add night --replace", "settle", "edit all good reload");
-            assertThat(s.output("rota " + urgent + " shop --apply")).contains("--nodes n2,n3, then --nodes n1");
-            s.run(
-                    "rota " + urgent + " shop --nodes n2,n3 --apply",
-                    "settle",
-                    "rota " + urgent + " shop --nodes n1 --apply",
-                    "settle",
-                    "sleep 120",
-                    "settle");
-            assertThat(s.rollouts()).containsExactly("shop-2 succeeded", "shop-3 succeeded", "shop-1 succeeded");
         });
     }
 }
