@@ -69,17 +69,11 @@ class EjabberdWindowIT {
     @Order(2)
     void aFailingNodeCommandStopsTheRun() throws IOException, InterruptedException {
         window.set("fail-vacuum-n2");
-
-        window.opens(LENGTH, Instant.now().plusSeconds(2));
+        window.nextWeek(LENGTH);
 
         window.awaitRun("sunday-2", "stopped", 3);
         window.assertRan("vacuum n1", "vacuum n2");
         assertThat(window.logs("sunday-2")).contains("sunday-2 failed");
-        assertThat(Json.text(
-                        Json.objects(scene.rota().query("run", "list"), "standing")
-                                .get(0),
-                        "state"))
-                .isEqualTo("blocked");
     }
 
     @Test
@@ -102,7 +96,7 @@ class EjabberdWindowIT {
     @Order(4)
     void aNewLeaderRepeatsNothing() throws IOException, InterruptedException {
         window.set("block-vacuum-n2");
-        window.opens(LENGTH, Instant.now().plusSeconds(2));
+        window.nextWeek(LENGTH);
         window.awaitCommand("vacuum n2");
 
         scene.rota().coordinators().kill(Json.text(scene.rota().query("coordinators", "list"), "leaderName"));

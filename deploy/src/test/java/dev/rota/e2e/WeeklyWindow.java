@@ -120,6 +120,13 @@ final class WeeklyWindow implements AutoCloseable {
         scene.rota(words.toArray(String[]::new)).orThrow("rota windows add");
     }
 
+    /** Opens the window again. Moving it is not enough, because that repeats no run. */
+    void nextWeek(Duration length) throws IOException, InterruptedException {
+        scene.rota("run", "remove", "sunday").orThrow("rota run remove");
+        opens(length, Instant.now().plusSeconds(2));
+        submit();
+    }
+
     private static String local(Instant time) {
         return LocalDateTime.ofInstant(time, ZoneOffset.UTC)
                 .truncatedTo(ChronoUnit.SECONDS)
