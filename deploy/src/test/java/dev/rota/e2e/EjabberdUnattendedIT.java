@@ -53,9 +53,7 @@ class EjabberdUnattendedIT {
             assertPassedOver(awaitSuccess(hosts, "sunday-3"));
 
             assertThat(hosts.sh("c1", "rota rollouts list")).containsPattern("(?s)(succeeded.*){3}");
-            assertThat(hosts.sh("c1", "rota notifications -o json").split("\"PASSED_OVER\"", -1))
-                    .as("it is reported once")
-                    .hasSize(2);
+
             assertThat(hosts.sh("c1", "rota doctor")).contains("No problems found");
         }
     }

@@ -89,6 +89,8 @@ class QueueTest {
             s.run("rota backup shop --in-window night --apply", "sleep 5");
             assertThat(s.output("rota backup shop --in-window night")).contains("CLUSTER_BUSY");
 
+            assertThat(s.rollouts()).containsExactly("shop-2 waiting", "shop-1 waiting");
+
             s.run("sleep 200", "settle");
 
             assertThat(s.rollouts()).containsExactly("shop-1 succeeded", "shop-2 succeeded");
@@ -222,9 +224,9 @@ class QueueTest {
     }
 
     @Test
-    void aHeldBackupIsRetriedInTheNextOpening() {
-        Scripted.run(TRAITS, s -> {
-            s.run("rota windows add night --short", "fail backup FAILS_BEFORE_EFFECT", "rota run backup --repeat");
+    void aHeldCopyIsRetriedInTheNextOpening() {
+        Scripted.run(EnumSet.of(Trait.RESTORE, Trait.COPIES), s -> {
+            s.run("rota windows add night --short", "fail copy FAILS_BEFORE_EFFECT", "rota run backup --repeat");
             s.world().await(300_000, () -> s.rollouts().contains("shop-1 held"));
 
             assertThat(awaitEnd(s, "nightly-1").status()).isInstanceOf(RunStatus.Succeeded.class);
