@@ -2,9 +2,9 @@ package dev.rota.agent;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.FileModes;
+import dev.rota.internal.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.rota.agent.exec;
 
+import dev.rota.internal.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -22,7 +23,7 @@ public final class Daemons {
      * @param daemon the daemon's own command line
      */
     public static CommandLine starter(CommandLine daemon, Path pidFile, Path log) {
-        List<String> argv = new ArrayList<>(List.of("/bin/sh", "-c", SCRIPT, JobCommand.MARK));
+        List<String> argv = new ArrayList<>(List.of("/bin/sh", "-c", SCRIPT, ProcessTable.WRAPPER_MARK));
         argv.add(pidFile.toString());
         argv.add(log.toString());
         argv.addAll(daemon.argv());

@@ -1,6 +1,8 @@
 package dev.rota.agent.exec;
 
 import dev.rota.file.DurableFiles;
+import dev.rota.internal.ProcessTable;
+import dev.rota.internal.ProcessTree;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,9 +26,6 @@ import java.util.OptionalLong;
  * the file {@code pid} runs it.
  */
 public final class JobCommand {
-    /** Marks the agent's wrapper among the processes of the host. */
-    static final String MARK = "rota-job";
-
     private static final String SCRIPT = BundledScripts.load("job.sh");
     /** A wrapper fills its files within this time of creating them, unless it was killed in between. */
     private static final Duration SETTLING = Duration.ofSeconds(2);
@@ -68,7 +67,7 @@ public final class JobCommand {
         make("out", "");
         make("out.tail", "");
         make("rc.slot", "        \n");
-        List<String> argv = new ArrayList<>(List.of("setsid", "/bin/sh", "-c", SCRIPT, MARK));
+        List<String> argv = new ArrayList<>(List.of("setsid", "/bin/sh", "-c", SCRIPT, ProcessTable.WRAPPER_MARK));
         argv.addAll(List.of(directory.toString(), command.workingDirectory(), Long.toString(keepBytes)));
         argv.addAll(command.user().wrap(command.argv()));
         File nowhere = new File("/dev/null");
@@ -183,6 +182,14 @@ public final class JobCommand {
         OptionalLong group = group();
         if (status() == Status.RUNNING && group.isPresent()) {
             Signals.endGroup(group.getAsLong(), grace);
+        }
+    }
+
+    /** Like {@link #end}, but also ends the descendants that have left the group, as those of {@code timeout} and {@code sudo} do. */
+    public void endTree() throws IOException, InterruptedException {
+        OptionalLong group = group();
+        if (status() == Status.RUNNING && group.isPresent()) {
+            ProcessTree.end(ProcessTable.group(group.getAsLong()), ProcessTree.GRACE);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.rota.agent.exec;
 
 import dev.rota.file.DurableFiles;
+import dev.rota.internal.ProcessTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

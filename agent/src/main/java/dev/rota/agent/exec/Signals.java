@@ -1,5 +1,6 @@
 package dev.rota.agent.exec;
 
+import dev.rota.internal.ProcessTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.rota.agent.job;
 
 import dev.rota.agent.action.ActionDispatcher;
+import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ActionTask;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.api.JobCommandRunner;
 import dev.rota.agent.exec.CommandLine;
-import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.step.JobState;
@@ -17,6 +17,7 @@ import dev.rota.contract.action.PhaseSpec;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.StepCode;
 import dev.rota.internal.CommandDefinition;
+import dev.rota.internal.ProcessTable;
 import dev.rota.wire.agent.v1.CommandOrder;
 import dev.rota.wire.agent.v1.RunStep;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -79,7 +81,16 @@ record CommandJob(
         }
         int round = saved.map(earlier -> earlier.round() + 1).orElse(0);
         JobState.Working working = new JobState.Working(0, round, now(), ProcessTable.bootId(), ledger);
-        directory.save(working);
+        try {
+            directory.save(working);
+        } catch (IOException e) {
+            if (saved.isPresent() || Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            String message = "command " + name() + " was not started: the agent cannot write its job directory: "
+                    + e.getMessage();
+            return new JobState.Finished(Verdict.failed(StepCode.NOT_STARTED, message, name(), ""), ledger);
+        }
         return await(working, phase, command);
     }
 
@@ -96,10 +107,13 @@ record CommandJob(
     private JobState.Finished await(JobState.Working working, Phase phase, CommandDefinition command)
             throws IOException, InterruptedException {
         reporter.begin(0, 1, name());
-        CommandLine line = new CommandLine(
-                command.run(), environment(phase), Optional.empty(), Optional.empty(), RunAs.user(command.user()));
+        Optional<String> input = Optional.of(order.getCommand().getInput()).filter(text -> !text.isEmpty());
+        CommandLine line =
+                new CommandLine(command.run(), environment(phase), Optional.empty(), input, RunAs.user(command.user()));
+        // A turn goes on to start the product, so its command must not be left half done.
+        BooleanSupplier aborted = () -> phase == Phase.RUN && new AbortMark(directory.path()).isSet();
         try {
-            JobCommandRunner.Ended ended = JobCommandRunner.run(line, task(working, command));
+            JobCommandRunner.Ended ended = JobCommandRunner.run(line, task(working, command), aborted);
             String cause =
                     FailureLine.of(ended.output()).map(last -> ": " + last).orElse("");
             Verdict verdict = ended.exit() == 0

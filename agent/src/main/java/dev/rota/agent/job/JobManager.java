@@ -187,7 +187,7 @@ public final class JobManager implements AutoCloseable {
         }
     }
 
-    /** Lets a running step end its wait for a condition, now or later. */
+    /** Lets a running step end its wait for a condition, now or later, or a script's command. */
     public synchronized void endWait(EndWait request) throws IOException {
         for (JobId id : workers.keySet()) {
             if (id.wire().equals(request.getId()) && terms.admit(request.getTerm())) {
@@ -283,7 +283,7 @@ public final class JobManager implements AutoCloseable {
     }
 
     /**
-     * Refuses a step while another one runs for the same node. No abort or timeout on the coordinator ends a running command. A script's
+     * Refuses a step while another one runs for the same node. No abort or timeout on the coordinator ends a turn's command. A script's
      * commands are exempt, because an undo must run even beside a stuck step.
      */
     private Optional<Verdict> inProgress(JobId id) throws IOException {

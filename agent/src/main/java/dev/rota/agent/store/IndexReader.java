@@ -2,11 +2,11 @@ package dev.rota.agent.store;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.rota.agent.exec.ProcessTable;
 import dev.rota.archive.ArchiveEntry;
 import dev.rota.archive.BadArchiveException;
 import dev.rota.archive.RawPath;
 import dev.rota.file.Digests;
+import dev.rota.internal.ProcessTable;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;

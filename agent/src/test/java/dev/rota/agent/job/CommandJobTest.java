@@ -7,7 +7,9 @@ import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.StepMeasurements;
 import dev.rota.internal.CommandDefinition;
+import dev.rota.internal.ProcessTable;
 import dev.rota.wire.agent.v1.CommandOrder;
+import dev.rota.wire.agent.v1.EndWait;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
@@ -106,6 +108,60 @@ class CommandJobTest {
 
         assertThat(result().getCode()).isEqualTo(code);
         assertThat(scene.lines("count")).hasSize(runs);
+    }
+
+    @Test
+    void itReadsTheResultsOfTheSteps() throws IOException {
+        define("cat > report", Duration.ofMinutes(1), false);
+        RunStep.Builder order = order("vacuum", "sunday-1").toBuilder();
+        order.getCommandBuilder().setInput("1\tdone\t$(any) text\n");
+
+        scene.jobs().run(order.build());
+
+        assertThat(result().getOutcome()).isEqualTo(StepOutcome.STEP_OUTCOME_DONE);
+        assertThat(scene.lines("report")).containsExactly("1\tdone\t$(any) text");
+    }
+
+    @Test
+    void anAbortEndsItWithItsDescendantsAlsoAfterARestart() throws IOException {
+        define(
+                "trap 'echo cleaned >> pids; exit 0' TERM; setsid sleep 600 & echo $! >> pids; (sleep 600 & echo $! >> pids); wait",
+                Duration.ofMinutes(10),
+                true);
+        RunStep order = order("vacuum", "sunday-1");
+        JobManager first = scene.jobs();
+        first.run(order);
+        await().until(() -> scene.lines("pids").size() == 2);
+        List<Long> pids = scene.lines("pids").stream().map(Long::valueOf).toList();
+        first.close();
+        JobManager second = scene.jobs();
+        second.resume();
+
+        second.endWait(EndWait.newBuilder()
+                .setId(order.getId())
+                .setTerm(order.getTerm())
+                .build());
+
+        assertThat(result().getCode()).isEqualTo("ABORTED");
+        assertThat(pids).noneMatch(ProcessTable::runs);
+        assertThat(scene.lines("pids")).endsWith("cleaned");
+    }
+
+    @Test
+    void anAbortLetsTheCommandOfATurnFinish() throws IOException {
+        define("until [ -e go ]; do sleep 0.05; done; echo working; sleep 0.2", Duration.ofMinutes(1), false);
+        RunStep.Builder order = order("vacuum", "sunday-1").toBuilder();
+        order.getIdBuilder().setPhase("before-turn");
+        JobManager jobs = scene.jobs();
+        jobs.run(order.build());
+
+        jobs.endWait(EndWait.newBuilder()
+                .setId(order.getId())
+                .setTerm(order.getTerm())
+                .build());
+        Files.createFile(scene.root.resolve("go"));
+
+        assertThat(result().getOutcome()).isEqualTo(StepOutcome.STEP_OUTCOME_DONE);
     }
 
     @Test

@@ -5,13 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.exec.CommandLine;
 import dev.rota.agent.exec.JobCommand;
-import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.Signals;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.job.store.StepFile;
 import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.StepMeasurements;
+import dev.rota.internal.ProcessTable;
 import dev.rota.wire.agent.v1.StepOutcome;
 import dev.rota.wire.agent.v1.StepResult;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Progress;
-import dev.rota.agent.exec.ProcessTable;
+import dev.rota.internal.ProcessTable;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.RunStep;
 import dev.rota.wire.agent.v1.StepOutcome;

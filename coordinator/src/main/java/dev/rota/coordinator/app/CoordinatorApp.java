@@ -112,7 +112,7 @@ public final class CoordinatorApp implements AutoCloseable {
         MemberDirectory directory = new MemberDirectory(config);
         RaftJournal journal = resources.add(new RaftJournal(
                 DataLayout.journal(config.data()), config.name(), PeerSettings.peers(config, directory.all())));
-        ExternalCheckRunner outside = resources.add(new ExternalCheckRunner());
+        ExternalCheckRunner outside = resources.add(new ExternalCheckRunner(DataLayout.commands(config.data())));
         ExternalNotificationTransport transport = resources.add(new ExternalNotificationTransport());
         Coordinator coordinator = resources.add(new Coordinator(
                 journal,

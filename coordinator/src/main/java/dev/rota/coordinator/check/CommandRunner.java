@@ -12,26 +12,30 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a configured command as the coordinator's user, without a shell, and retains the start of its output. On
+ * Runs a configured command as the coordinator's user, without a shell, and retains the start and end of its output. On
  * timeout, kills it and its descendants.
  */
 final class CommandRunner {
-    private static final int MAX_BYTES = 256 * 1024;
+    private static final String CUT = "... ";
     private static final long LOOK_MS = 10;
     private static final Logger LOG = LoggerFactory.getLogger(CommandRunner.class);
 
     private CommandRunner() {}
 
-    /** Runs a check without input or proxy variables; it passes when its exit status is 0. */
-    static CheckResult run(Check.Run check, Duration timeout) {
-        ProcessBuilder program = new ProcessBuilder(check.command()).redirectInput(new File("/dev/null"));
+    /** Runs a check without proxy variables; it passes when its exit status is 0. {@code started} receives its pid. */
+    static CheckResult run(Check.Run check, Duration timeout, LongConsumer started) {
+        ProcessBuilder program = new ProcessBuilder(check.command());
+        if (check.input().isEmpty()) {
+            program.redirectInput(new File("/dev/null"));
+        }
         program.environment().putAll(check.environment());
         program.environment().keySet().removeIf(ProxySettings::isVariable);
-        return run(program, "", timeout);
+        return run(program, check.input(), timeout, started);
     }
 
     /**
@@ -42,10 +46,10 @@ final class CommandRunner {
     static CheckResult run(List<String> command, Map<String, String> environment, String input, Duration timeout) {
         ProcessBuilder program = new ProcessBuilder(command);
         program.environment().putAll(environment);
-        return run(program, input, timeout);
+        return run(program, input, timeout, pid -> {});
     }
 
-    private static CheckResult run(ProcessBuilder program, String input, Duration timeout) {
+    private static CheckResult run(ProcessBuilder program, String input, Duration timeout, LongConsumer started) {
         // The launcher replaces an unusable locale for the JVM only.
         String locale = program.environment().remove("ROTA_ORIGINAL_LC_ALL");
         if (locale != null) {
@@ -59,6 +63,7 @@ final class CommandRunner {
             return new CheckResult(false, "cannot run the command: " + e.getMessage());
         }
         try {
+            started.accept(process.pid());
             give(input, process);
             return answer(process, end, timeout);
         } catch (IOException e) {
@@ -82,17 +87,17 @@ final class CommandRunner {
     /** Never waits for output: a child that outlives the command may keep it open. */
     private static CheckResult answer(Process process, long end, Duration timeout)
             throws IOException, InterruptedException {
-        StringBuilder said = new StringBuilder();
+        CommandOutput said = new CommandOutput();
         InputStream out = process.getInputStream();
         while (true) {
             boolean over = process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS);
-            read(out, said);
+            said.read(out);
             if (over) {
                 int status = process.exitValue();
-                return result(status == 0 ? "" : "exit status " + status, said.toString());
+                return result(status == 0 ? "" : "exit status " + status, said.text());
             }
             if (System.nanoTime() - end > 0) {
-                return result("timed out after " + timeout.toMillis() + " ms", said.toString());
+                return result("timed out after " + timeout.toMillis() + " ms", said.text());
             }
         }
     }
@@ -100,16 +105,18 @@ final class CommandRunner {
     /** {@code failure} is empty if the command has succeeded. */
     private static CheckResult result(String failure, String output) {
         String separator = failure.isEmpty() || output.isEmpty() ? "" : ": ";
-        return new CheckResult(failure.isEmpty(), failure + separator + output, Map.of(), output);
+        String quoted = failure.isEmpty() ? output : end(output.strip(), CheckResult.MAX_SAID - failure.length() - 2);
+        return new CheckResult(failure.isEmpty(), failure + separator + quoted, Map.of(), output);
     }
 
-    private static void read(InputStream out, StringBuilder said) throws IOException {
-        for (int there = out.available(); there > 0; there = out.available()) {
-            byte[] bytes = out.readNBytes(Math.min(there, MAX_BYTES));
-            if (said.length() < MAX_BYTES) {
-                said.append(new String(bytes, StandardCharsets.UTF_8));
-            }
+    /** The last lines that fit, because the cause of a failure comes last. Of a line that is too long, the start says more. */
+    private static String end(String output, int length) {
+        if (output.length() <= length) {
+            return output;
         }
+        int lineEnd = output.indexOf('\n', output.length() - length + CUT.length() - 1);
+        int from = (lineEnd < 0 ? output.lastIndexOf('\n') : lineEnd) + 1;
+        return from == 0 ? output : CUT + output.substring(from);
     }
 
     private static void kill(Process process) {

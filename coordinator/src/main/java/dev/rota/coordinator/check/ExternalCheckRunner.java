@@ -2,15 +2,19 @@ package dev.rota.coordinator.check;
 
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
+import dev.rota.coordinator.port.check.CommandProcess;
 import dev.rota.coordinator.port.check.ExternalChecks;
 import dev.rota.internal.DaemonThreads;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Runs external checks. Commands and TCP checks share a bounded pool and fail when it is full. */
 public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable {
@@ -24,6 +28,18 @@ public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable 
     private final HttpCheck http = new HttpCheck(web);
     private final PrometheusCheck prometheus = new PrometheusCheck(web);
 
+    private final CommandProcesses processes;
+
+    /** {@code directory} gets the records of the processes of scripts' commands. */
+    public ExternalCheckRunner(Path directory) {
+        processes = new CommandProcesses(directory);
+    }
+
+    @Override
+    public Optional<CommandProcess> process(String job) {
+        return processes.find(job);
+    }
+
     @Override
     public void ask(Check check, Duration timeout, Consumer<CheckResult> answer) {
         try {
@@ -35,7 +51,8 @@ public final class ExternalCheckRunner implements ExternalChecks, AutoCloseable 
                 threads.execute(() -> answer.accept(TcpCheck.ask(t, timeout)));
             } else {
                 Check.Run run = (Check.Run) check;
-                threads.execute(() -> answer.accept(CommandRunner.run(run, timeout)));
+                LongConsumer started = run.job().isEmpty() ? pid -> {} : pid -> processes.started(run.job(), pid);
+                threads.execute(() -> answer.accept(CommandRunner.run(run, timeout, started)));
             }
         } catch (RejectedExecutionException e) {
             answer.accept(new CheckResult(false, THREADS_MAX + " checks are already in progress, which is the limit"));

@@ -198,6 +198,7 @@ public final class Coordinator implements AutoCloseable {
         core.elected.subscribe(() -> post(planning.advanceChecks::leadershipChanged));
         core.elected.subscribe(() -> EventLoops.execute(core.loop, duties::leadershipChanged));
         core.elected.subscribe(steps.waits::reset);
+        memberTicks.subscribe(steps.commands::endAborted);
         core.ticks.subscribe(steps.waits::check);
         core.ticks.subscribe(steps.moduleWatch::poll);
         core.ticks.subscribe(steps.rehearsals::tick);

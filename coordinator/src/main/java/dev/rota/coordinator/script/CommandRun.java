@@ -9,7 +9,7 @@ import java.time.Instant;
  * @param node empty for the leader
  * @param number tells the executions of a run apart; that of the last one
  * @param deadline when that execution has ended at the latest
- * @param detail why it has failed, or why its outcome is unknown
+ * @param detail why it has failed, or why its outcome is unknown; while it executes, why it is {@linkplain #outOfReach out of reach}
  */
 public record CommandRun(
         int step,
@@ -36,6 +36,21 @@ public record CommandRun(
 
     public boolean executes() {
         return state == State.RUNNING || state == State.UNDOING;
+    }
+
+    /** Whether it may still run on a host that the leader can neither ask about it nor tell to end it. */
+    public boolean outOfReach() {
+        return executes() && !detail.isEmpty();
+    }
+
+    /** Whether both describe one start of a command or an undo. */
+    public boolean sameExecution(CommandRun other) {
+        return number == other.number && since.equals(other.since);
+    }
+
+    /** The execution after an end of which nobody knows the outcome. */
+    public CommandRun unknown(String why) {
+        return ended(State.UNKNOWN, "the outcome of command " + command() + " is unknown: " + why);
     }
 
     /** Whether the command may be in effect, and its undo has not been tried since. */
@@ -68,6 +83,14 @@ public record CommandRun(
 
     boolean isOf(int otherStep, Task.Command otherTask, String otherNode) {
         return step == otherStep && task.equals(otherTask) && node.equals(otherNode);
+    }
+
+    /** What a run waits for during the execution, and for how long. */
+    public String awaited() {
+        return "the end of command " + command() + (node.isEmpty() ? "" : " on " + node)
+                + ", at most until its time limit at "
+                + Instant.ofEpochSecond(deadline.getEpochSecond())
+                + (outOfReach() ? "; it is out of reach, because " + detail : "");
     }
 
     /** The failure, with the node if there is one. */

@@ -157,6 +157,24 @@ public record Run(
                 .findFirst();
     }
 
+    /** Whether an operator has aborted it, and it has not ended yet. */
+    public boolean aborting() {
+        return status instanceof RunStatus.Aborting || ending.orElse(null) instanceof RunStatus.Aborted;
+    }
+
+    /** The execution in progress, if an abort ends it. That spares the undo commands and {@code finally}. */
+    public Optional<CommandRun> abortedCommand() {
+        return commands.executing()
+                .filter(c -> aborting()
+                        && c.state() == CommandRun.State.RUNNING
+                        && c.step() <= script.steps().size());
+    }
+
+    /** The execution that keeps the run from ending, if only an operator can tell that it is over. */
+    public Optional<CommandRun> strandedCommand() {
+        return commands.executing().filter(c -> c.outOfReach() && (aborting() || cleansUp()));
+    }
+
     /** The failures that have not stopped the run, as sentences. */
     public List<String> failures() {
         return failures(ScriptStepResult::said);

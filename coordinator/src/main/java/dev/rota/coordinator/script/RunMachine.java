@@ -38,6 +38,10 @@ public final class RunMachine {
         boolean undoFailed = run.hasFailedUndo();
         if (event instanceof RunEvent.CommandChanged e && run.active()) {
             return command(run, e);
+        } else if (event instanceof RunEvent.Confirmed e
+                && run.strandedCommand().isPresent()) {
+            CommandRun over = run.strandedCommand().get().unknown(e.by() + " has confirmed that it no longer runs");
+            return command(run, new RunEvent.CommandChanged(over, e.at()));
         } else if (event instanceof RunEvent.UndoRetried && undoFailed) {
             return new Move.To(run.withCommands(run.commands().moved(State.UNDO_FAILED, State.DONE)));
         } else if (event instanceof RunEvent.Confirmed e

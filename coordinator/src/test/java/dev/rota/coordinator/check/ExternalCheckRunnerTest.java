@@ -1,11 +1,14 @@
 package dev.rota.coordinator.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
+import dev.rota.coordinator.port.check.CommandProcess;
+import dev.rota.internal.ProcessTable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -14,6 +17,8 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +33,17 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Asks real servers on loopback and runs real commands. */
 class ExternalCheckRunnerTest {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration SHORT = Duration.ofMillis(200);
 
-    private final ExternalCheckRunner world = new ExternalCheckRunner();
+    @TempDir
+    static Path directory;
+
+    private final ExternalCheckRunner world = new ExternalCheckRunner(directory);
     private final ExecutorService requests = Executors.newCachedThreadPool();
     private final CountDownLatch over = new CountDownLatch(1);
     private final AtomicInteger connections = new AtomicInteger();
@@ -256,6 +265,51 @@ class ExternalCheckRunnerTest {
         CheckResult a = ask(run("yes"), Duration.ofMillis(500));
         assertThat(a.ok()).isFalse();
         assertThat(a.said()).hasSizeLessThan(CheckResult.MAX_SAID + 10);
+    }
+
+    @Test
+    void theEndOfALongOutputIsKeptAndQuoted() {
+        CheckResult a = ask(run("sh", "-c", "echo first; seq 500000; echo disk is full; exit 1"), PATIENCE);
+
+        assertThat(a.output())
+                .startsWith("first\n")
+                .contains("omitted")
+                .endsWith("500000\ndisk is full\n")
+                .hasSizeLessThan(1 << 19);
+        assertThat(a.said()).startsWith("exit status 1: ... ").endsWith("500000 disk is full");
+    }
+
+    @Test
+    void aCommandReadsItsInput() {
+        assertThat(ask(new Check.Run(List.of("cat"), Map.of(), "1\tdone\n", ""), PATIENCE)
+                        .output())
+                .isEqualTo("1\tdone\n");
+    }
+
+    @Test
+    void aRestartedCoordinatorFindsACommandAndEndsItsTree() throws IOException {
+        Path child = directory.resolve("child");
+        List<String> command =
+                List.of("sh", "-c", "setsid sleep 600 & echo $! > $0.new; mv $0.new $0; wait", child.toString());
+        world.ask(new Check.Run(command, Map.of(), "", "job"), Duration.ofMinutes(5), any -> {});
+
+        try (ExternalCheckRunner restarted = new ExternalCheckRunner(directory)) {
+            await().until(() -> Files.exists(child) && restarted.process("job").isPresent());
+            CommandProcess process = restarted.process("job").orElseThrow();
+            assertThat(process.runs()).isTrue();
+            process.end();
+            await().until(() -> !process.runs());
+            assertThat(ProcessTable.runs(Long.parseLong(Files.readString(child).strip())))
+                    .isFalse();
+            assertThat(restarted.process("other")).isEmpty();
+        }
+    }
+
+    @Test
+    void aReusedPidIsNotTheCommand() throws IOException {
+        Files.writeString(directory.resolve("old"), ProcessHandle.current().pid() + " 1 " + ProcessTable.bootId());
+
+        assertThat(world.process("old").orElseThrow().runs()).isFalse();
     }
 
     private static Check run(String... words) {

@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +38,7 @@ class PrometheusCheckTest {
             exchange.getResponseBody().write(body.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
             exchange.close();
         });
-        try (ExternalCheckRunner runner = new ExternalCheckRunner()) {
+        try (ExternalCheckRunner runner = new ExternalCheckRunner(Path.of("unused"))) {
             server.start();
             CompletableFuture<CheckResult> answer = new CompletableFuture<>();
             MetricQuery query = new MetricQuery("a + b", Optional.of(Instant.parse("2026-03-01T12:00:00Z")));

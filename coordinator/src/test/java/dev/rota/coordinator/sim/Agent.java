@@ -25,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -46,6 +47,7 @@ public final class Agent {
         private Optional<StepResult> result = Optional.empty();
         private boolean commandStarted;
         private boolean performed;
+        private boolean killed;
         private boolean acknowledged;
         private boolean timed;
 
@@ -183,6 +185,7 @@ public final class Agent {
         if (job == null || !admit(request.getTerm())) {
             return;
         }
+        endCommands(job.order::equals);
         boolean copies = job.key.phase() == Phase.COPY && job.waitsSinceMs.isPresent();
         if (copies || now - job.waitsSinceMs.orElse(now) >= (request.getRolloutEnded() ? 10_000 : 30_000)) {
             finish(
@@ -190,6 +193,20 @@ public final class Agent {
                     Results.of(job.key, StepOutcome.STEP_OUTCOME_FAILED, "the abort ended the wait").toBuilder()
                             .setCode("ABORTED")
                             .build());
+        }
+    }
+
+    /** Kills the running commands of scripts that match. */
+    public void endCommands(Predicate<RunStep> which) {
+        for (Job job : jobs.values()) {
+            if (job.key.phase() == Phase.RUN && job.result.isEmpty() && which.test(job.order)) {
+                job.killed = true;
+                finish(
+                        job,
+                        Results.of(job.key, StepOutcome.STEP_OUTCOME_FAILED, "it was aborted").toBuilder()
+                                .setCode("ABORTED")
+                                .build());
+            }
         }
     }
 
@@ -231,7 +248,7 @@ public final class Agent {
         }
         Fault fault = site.chaos().of(key);
         if (fault == Fault.REFUSED) {
-            refuse(order, "DISK_FULL");
+            refuse(order, key.phase() == Phase.RUN ? "IO_ERROR" : "DISK_FULL");
             return;
         }
         model.begins(order);
@@ -262,7 +279,7 @@ public final class Agent {
                 job.commandStarted = true;
                 int boot = boots;
                 later(took, () -> {
-                    if (boot == boots) {
+                    if (boot == boots && !job.killed) {
                         command(job, fault, job.within() - took);
                     }
                 });
@@ -289,7 +306,7 @@ public final class Agent {
                         ? OptionalLong.empty()
                         : OptionalLong.of(site.schedule().nowMs());
                 later(leftMs, () -> {
-                    if (never || job.result.isEmpty()) {
+                    if (!job.killed && (never || job.result.isEmpty())) {
                         finish(job, Results.of(job.key, StepOutcome.STEP_OUTCOME_TIMED_OUT, "still running"));
                     }
                 });

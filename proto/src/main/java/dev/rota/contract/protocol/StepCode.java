@@ -56,7 +56,7 @@ public enum StepCode {
     STEP_CONFLICT,
     /** A fault of the agent itself. */
     INTERNAL,
-    /** An abort of the rollout ended a wait for a condition. */
+    /** An abort ended a wait for a condition, or a script's command. */
     ABORTED,
     /** The product's edited configuration did not pass its validation. */
     CONFIGURATION_INVALID,

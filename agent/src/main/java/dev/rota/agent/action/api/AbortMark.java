@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Records in a job directory that the step's rollout was aborted. The files are empty, so they also fit on a full disk. */
+/** Records in a job directory that the step's rollout or run was aborted. The files are empty, so they also fit on a full disk. */
 public record AbortMark(Path job) {
     /** Names {@link #file} to commands. One that only waits may look for it, and exit with {@link #EXIT_CODE}. */
     public static final String VARIABLE = "ROTA_ABORTED";

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,13 +48,22 @@ public final class JobCommandRunner {
 
     public static Ended run(CommandLine command, ActionTask task)
             throws ActionFailure, IOException, InterruptedException {
+        return run(command, task, () -> false);
+    }
+
+    /** Once {@code aborted} is true, the command is not started, or is ended with its descendants. */
+    public static Ended run(CommandLine command, ActionTask task, BooleanSupplier aborted)
+            throws ActionFailure, IOException, InterruptedException {
         JobCommand job = new JobCommand(task.directory());
         Process wrapper = null;
         if (job.status() == JobCommand.Status.ABSENT) {
+            if (aborted.getAsBoolean()) {
+                throw new ActionFailure(StepCode.ABORTED, "it was aborted before it started");
+            }
             wrapper = start(job, command, task);
         }
         try (DumpMonitor dumps = new DumpMonitor(task.context().places().backups(), task.progress())) {
-            return awaitEnd(job, wrapper, command, task, dumps);
+            return awaitEnd(job, wrapper, command, task, dumps, aborted);
         } catch (IOException e) {
             // A failed step must not leave its command running.
             try {
@@ -66,7 +76,12 @@ public final class JobCommandRunner {
     }
 
     static Ended awaitEnd(
-            JobCommand job, @Nullable Process wrapper, CommandLine command, ActionTask task, DumpMonitor dumps)
+            JobCommand job,
+            @Nullable Process wrapper,
+            CommandLine command,
+            ActionTask task,
+            DumpMonitor dumps,
+            BooleanSupplier aborted)
             throws ActionFailure, IOException, InterruptedException {
         JobOutput shown = job.output();
         long showAt = System.nanoTime() + SHOW_EVERY.toNanos();
@@ -80,12 +95,25 @@ public final class JobCommandRunner {
                 show(shown, task);
                 return ended(job, task);
             }
+            if (status == JobCommand.Status.VANISHED
+                    && wrapperEnded
+                    && job.group().isEmpty()) {
+                throw new ActionFailure(
+                        StepCode.NOT_STARTED,
+                        "cannot start '" + command.text() + "': its pid cannot be written; the disk may be full");
+            }
             if (status == JobCommand.Status.VANISHED) {
                 throw lost(job, command);
             }
             if (status == JobCommand.Status.ABSENT && wrapperEnded) {
                 throw new ActionFailure(
                         StepCode.NOT_STARTED, "cannot start '" + command.text() + "': " + job.wrapperErrors());
+            }
+            if (aborted.getAsBoolean() && job.group().isPresent()) {
+                job.endTree();
+                show(shown, task);
+                throw new ActionFailure(
+                        StepCode.ABORTED, "it was aborted", job.output().tail(TAIL));
             }
             if (task.deadline().passed()) {
                 job.end(GRACE);

@@ -2,13 +2,13 @@ package dev.rota.agent.job.rehearsal;
 
 import dev.rota.agent.action.api.ArtifactRef;
 import dev.rota.agent.action.api.DataLayout;
-import dev.rota.agent.exec.ProcessTable;
 import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.exec.sandbox.RehearsalSettings;
 import dev.rota.agent.file.FileModes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.text.Digest;
 import dev.rota.file.DurableFiles;
+import dev.rota.internal.ProcessTable;
 import dev.rota.wire.agent.v1.Artifact;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

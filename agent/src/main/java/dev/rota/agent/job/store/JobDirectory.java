@@ -41,10 +41,16 @@ public final class JobDirectory {
         Path rollout = path.resolveSibling("");
         DurableFiles.directories(rollout);
         DurableFiles.directory(path);
-        file.create(order.toByteArray());
-        // The step is new, so the order in which these reach the disk does not matter.
-        DurableFiles.sync(path);
-        DurableFiles.sync(rollout);
+        try {
+            file.create(order.toByteArray());
+            // The step is new, so the order in which these reach the disk does not matter.
+            DurableFiles.sync(path);
+            DurableFiles.sync(rollout);
+        } catch (IOException e) {
+            // The request is refused, so a restarted agent must not find it and run it.
+            Files.deleteIfExists(path.resolve("step"));
+            throw e;
+        }
     }
 
     /** Whether the step's request was written completely. */

@@ -55,7 +55,7 @@ class JobCommandRunnerTest {
 
     private JobCommandRunner.Ended await(Process wrapper) throws ActionFailure, IOException, InterruptedException {
         try (DumpMonitor dumps = new DumpMonitor(task.context().places().backups(), task.progress())) {
-            return JobCommandRunner.awaitEnd(job, wrapper, command, task, dumps);
+            return JobCommandRunner.awaitEnd(job, wrapper, command, task, dumps, () -> false);
         }
     }
 

@@ -55,7 +55,8 @@ import picocli.CommandLine.Parameters;
         })
 public final class RunCommand extends RemoteCommand {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "The script. If omitted, list the runs.")
-    @Nullable Path file;
+    @Nullable
+    Path file;
 
     @Option(
             names = "--check",
@@ -227,7 +228,7 @@ public final class RunCommand extends RemoteCommand {
             header = "Confirm a run's manual step or command.",
             description =
                     "Confirm that the script's manual step is done, or that a command with an unknown outcome has done its work, so that the run continues."
-                            + " After a failed undo or a failed step under 'finally', confirm that you have dealt with it manually. For the manual steps"
+                            + " After a failed undo or a failed step under 'finally', confirm that you have dealt with it manually. If a run cannot end because its command is out of reach, confirm that the command no longer runs. For the manual steps"
                             + " of its rollouts, use 'rota rollouts confirm'.",
             footer = "  rota run confirm sunday")
     public static final class Confirm extends Control {
@@ -252,7 +253,7 @@ public final class RunCommand extends RemoteCommand {
             name = "abort",
             header = "Abort a run.",
             description =
-                    "End a run: no further step starts, and the rollout in progress ends at its next safe point."
+                    "End a run: no further step starts, the command of a 'run' step is ended, and the rollout in progress ends at its next safe point."
                             + " Completed work is kept, but undo commands and the steps under 'finally' run. A held rollout stays held until an operator resolves it.",
             footer = "  rota run abort sunday")
     public static final class Abort extends Control {

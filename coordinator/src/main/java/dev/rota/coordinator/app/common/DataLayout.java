@@ -34,6 +34,10 @@ public final class DataLayout {
         return data.resolve("notifications");
     }
 
+    public static Path commands(Path data) {
+        return data.resolve("commands");
+    }
+
     public static Path downloads(Path data) {
         return data.resolve("downloads");
     }

@@ -125,15 +125,20 @@ public sealed interface Check {
         }
     }
 
-    /** A command on the coordinator's host. It passes if its exit status is 0. */
-    record Run(List<String> command, Map<String, String> environment) implements Check {
+    /**
+     * A command on the coordinator's host. It passes if its exit status is 0.
+     *
+     * @param input at most 64 KB, the capacity of a pipe, because the program need not read it
+     * @param job the name under which its process can be found later; empty for none
+     */
+    record Run(List<String> command, Map<String, String> environment, String input, String job) implements Check {
         public Run {
             command = List.copyOf(command);
             environment = Map.copyOf(environment);
         }
 
         public Run(List<String> command) {
-            this(command, Map.of());
+            this(command, Map.of(), "", "");
         }
 
         @Override

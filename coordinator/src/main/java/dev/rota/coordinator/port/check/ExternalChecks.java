@@ -1,6 +1,7 @@
 package dev.rota.coordinator.port.check;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Runs HTTP, TCP and command checks from the coordinator. */
@@ -10,4 +11,9 @@ public interface ExternalChecks {
      * Never throws.
      */
     void ask(Check check, Duration timeout, Consumer<CheckResult> answer);
+
+    /** The process that this host has started for a {@link Check.Run#job}; empty if it knows of none. */
+    default Optional<CommandProcess> process(String job) {
+        return Optional.empty();
+    }
 }

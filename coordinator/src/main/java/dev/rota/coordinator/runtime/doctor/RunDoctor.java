@@ -38,6 +38,15 @@ public final class RunDoctor {
         runs.all().stream().filter(run -> wanted.test(run.script())).forEach(run -> {
             finding(run).ifPresent(all::add);
             all.addAll(cleanUp(run));
+            run.commands()
+                    .executing()
+                    .filter(CommandRun::outOfReach)
+                    .ifPresent(command -> all.add(finding(
+                            run,
+                            DiagnosticCode.COMMAND_UNKNOWN.name(),
+                            "run " + run.id() + " waits for " + command.awaited(),
+                            command.since(),
+                            "rota why " + run.id())));
         });
         // A run that blocks its script has a finding of its own.
         runs.standing().values().stream()

@@ -2,8 +2,10 @@ package dev.rota.coordinator.runtime.monitoring;
 
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
+import dev.rota.coordinator.port.check.CommandProcess;
 import dev.rota.coordinator.port.check.ExternalChecks;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -43,6 +45,10 @@ public final class LoopChecks {
                         answer.accept(a);
                     }
                 }));
+    }
+
+    public Optional<CommandProcess> process(String job) {
+        return outside.process(job);
     }
 
     private void onLoop(Runnable task) {

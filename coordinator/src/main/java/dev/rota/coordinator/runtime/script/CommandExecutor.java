@@ -10,6 +10,7 @@ import dev.rota.coordinator.port.AgentLinks;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.port.StepLogs;
 import dev.rota.coordinator.port.check.Check;
+import dev.rota.coordinator.port.check.CommandProcess;
 import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.rollout.turn.Waits;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -22,9 +23,11 @@ import dev.rota.coordinator.runtime.monitoring.LoopChecks;
 import dev.rota.coordinator.script.CommandRun;
 import dev.rota.coordinator.script.CommandRun.State;
 import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.StepTable;
 import dev.rota.coordinator.script.Task;
 import dev.rota.wire.agent.v1.CommandOrder;
 import dev.rota.wire.agent.v1.CoordinatorMessage;
+import dev.rota.wire.agent.v1.EndWait;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.HostCommand;
 import dev.rota.wire.agent.v1.ResultAck;
@@ -67,14 +70,12 @@ public final class CommandExecutor {
     private final Map<String, Claim> claims = new HashMap<>();
 
     /** The results that have arrived and are not committed yet, by run. */
-    private final Map<String, Result> results = new HashMap<>();
+    private final Map<String, CommandRun> results = new HashMap<>();
 
     /** Each agent's latest connection. */
     private final Map<String, Connection> connections = new ConcurrentHashMap<>();
 
     private Duration leadsSince = Duration.ZERO;
-
-    private record Result(CommandRun execution, CommandRun ended) {}
 
     /** Compared by identity. */
     private static final class Connection {
@@ -155,39 +156,106 @@ public final class CommandExecutor {
                 .getTimeoutMs());
     }
 
-    /** Starts a committed execution if this coordinator has proposed it. Returns its next state once there is one, which may be a repetition. */
+    /**
+     * Starts a committed execution if this coordinator has proposed it, and ends one that is aborted. Returns its next state once there is
+     * one, which may be a repetition.
+     */
     Optional<CommandRun> follow(Run run, CommandRun execution) {
-        Result result = results.get(run.id());
-        if (result != null && result.execution().equals(execution)) {
-            return Optional.of(result.ended());
-        }
-        Optional<Claim> claim =
-                Optional.ofNullable(claims.get(run.id())).filter(own -> own.execution.equals(execution));
-        if (claim.isPresent() && !claim.get().started) {
+        Optional<Claim> claim = ownClaim(run, execution);
+        Optional<CommandRun> result = known(run, execution);
+        if (result.isEmpty() && claim.isPresent() && !claim.get().started) {
             return start(run, claim.get());
         }
-        boolean overdue = clock.now().isAfter(execution.deadline().plus(Waits.ANSWER_GRACE));
-        if (execution.node().isEmpty()) {
-            // The former leader's process may still be running. No repetition, undo or later step may overlap with it.
-            boolean mayOverlap = clock.now().isBefore(execution.deadline());
-            return claim.isPresent() || mayOverlap
-                    ? Optional.empty()
-                    : Optional.of(lost(run, execution, "the leader changed while it ran"));
+        return execution.node().isEmpty()
+                ? followHere(run, execution, claim.isPresent())
+                : result.or(() -> followAgent(run, execution, claim));
+    }
+
+    private Optional<Claim> ownClaim(Run run, CommandRun execution) {
+        return Optional.ofNullable(claims.get(run.id())).filter(own -> own.execution.sameExecution(execution));
+    }
+
+    private Optional<CommandRun> known(Run run, CommandRun execution) {
+        return Optional.ofNullable(results.get(run.id())).filter(execution::sameExecution);
+    }
+
+    /** No repetition, undo or later step may overlap with a process that may still be running. */
+    private Optional<CommandRun> followHere(Run run, CommandRun execution, boolean own) {
+        boolean aborted = run.abortedCommand().isPresent();
+        if (own && !aborted) {
+            return known(run, execution);
         }
+        Optional<CommandProcess> process = checks.process(job(run, execution).getRolloutId());
+        boolean inTime = clock.now().isBefore(execution.deadline());
+        boolean cannotBeEnded = overdue(execution) && heardAgents();
+        if (process.filter(CommandProcess::runs).isPresent() && !cannotBeEnded) {
+            if (aborted) {
+                received(run, execution, State.FAILED, "command " + execution.command() + ": it was aborted");
+            }
+            if (aborted || !inTime) {
+                process.get().end();
+            }
+            return reach(execution, "");
+        }
+        if (own || known(run, execution).isPresent()) {
+            return known(run, execution);
+        }
+        if (process.isPresent()) {
+            return Optional.of(lost(run, execution, "the coordinator restarted while it ran"));
+        }
+        return inTime
+                ? reach(execution, "an earlier leader has started it")
+                : Optional.of(lost(run, execution, "the leader changed while it ran"));
+    }
+
+    /** Ends the aborted commands that this host has started as an earlier leader. Call it periodically on every coordinator. */
+    public void endAborted() {
+        if (replica.leader()) {
+            return;
+        }
+        for (Run run : replica.state().runs().active()) {
+            run.abortedCommand()
+                    .flatMap(execution -> checks.process(job(run, execution).getRolloutId()))
+                    .ifPresent(CommandProcess::end);
+        }
+    }
+
+    private Optional<CommandRun> followAgent(Run run, CommandRun execution, Optional<Claim> claim) {
         Connection connection = connections.get(execution.node());
         if (connection == null || !agents.node(execution.node()).connected()) {
-            return overdue && heardAgents()
+            if (!heardAgents()) {
+                return Optional.empty();
+            }
+            return overdue(execution)
                     ? Optional.of(unknown(run, execution, "the agent is not connected"))
-                    : Optional.empty();
+                    : reach(execution, "the agent is not connected");
         }
         boolean agentHasIt = connection.openJobs.contains(job(run, execution))
                 || claim.filter(own -> connection.equals(own.sentOn)).isPresent();
         if (!agentHasIt) {
             return Optional.of(lost(run, execution, "the agent has no record of it"));
         }
-        return overdue && heardAgents()
+        if (run.abortedCommand().isPresent()) {
+            links.send(
+                    execution.node(),
+                    CoordinatorMessage.newBuilder()
+                            .setEndWait(EndWait.newBuilder()
+                                    .setId(job(run, execution))
+                                    .setTerm(replica.leadsTerm()))
+                            .build());
+        }
+        return overdue(execution) && heardAgents()
                 ? Optional.of(unknown(run, execution, "the agent has not reported its result"))
-                : Optional.empty();
+                : reach(execution, "");
+    }
+
+    private boolean overdue(CommandRun execution) {
+        return clock.now().isAfter(execution.deadline().plus(Waits.ANSWER_GRACE));
+    }
+
+    /** Records why the execution is out of reach, or with an empty text that it is not, unless that is recorded already. */
+    private static Optional<CommandRun> reach(CommandRun execution, String obstacle) {
+        return Optional.of(execution.with(execution.state(), obstacle)).filter(changed -> !changed.equals(execution));
     }
 
     /** A new leader gives the agents time to deliver the results that they have kept. */
@@ -203,12 +271,18 @@ public final class CommandExecutor {
     private Optional<CommandRun> start(Run run, Claim claim) {
         CommandRun execution = claim.execution;
         Duration left = Duration.between(clock.now(), execution.deadline());
+        if (run.abortedCommand().isPresent()) {
+            return Optional.of(ended(
+                    run,
+                    execution.ended(
+                            State.FAILED, "command " + execution.command() + ": it was aborted before it started")));
+        }
         if (left.toMillis() <= 0) {
             return Optional.of(ended(
                     run,
-                    execution,
-                    State.FAILED,
-                    "command " + execution.command() + " could not be started within its time limit"));
+                    execution.ended(
+                            State.FAILED,
+                            "command " + execution.command() + " could not be started within its time limit")));
         }
         if (execution.node().isEmpty()) {
             claim.started = true;
@@ -231,10 +305,17 @@ public final class CommandExecutor {
                 "ROTA_OUTCOME", outcome(run, execution));
         try {
             Check.Run check = new Check.Run(
-                    ScriptChecks.command(config, execution.command()).run().command(), environment);
+                    ScriptChecks.command(config, execution.command()).run().command(),
+                    environment,
+                    input(run, execution),
+                    job(run, execution).getRolloutId());
             checks.ask(check, limit, answer -> {
                 if (!answer.output().isBlank()) {
                     log(run, execution, answer.output().stripTrailing() + "\n");
+                }
+                if (ownClaim(run, execution).isEmpty()) {
+                    // The run has moved on, and may be waiting for the result of another execution.
+                    return;
                 }
                 received(
                         run,
@@ -258,12 +339,21 @@ public final class CommandExecutor {
                                 .setName(execution.command())
                                 .setCluster(execution.task().cluster())
                                 .setRun(run.id())
-                                .setOutcome(outcome(run, execution))))
+                                .setOutcome(outcome(run, execution))
+                                .setInput(input(run, execution))))
                 .build();
     }
 
     private static String outcome(Run run, CommandRun execution) {
-        return execution.step() > run.script().steps().size() ? run.outcome() : "";
+        return underFinally(run, execution) ? run.outcome() : "";
+    }
+
+    private static String input(Run run, CommandRun execution) {
+        return underFinally(run, execution) ? StepTable.of(run) : "";
+    }
+
+    private static boolean underFinally(Run run, CommandRun execution) {
+        return execution.step() > run.script().steps().size();
     }
 
     /** No cluster's name begins with an underscore. The time keeps the jobs of a restored coordinator apart from those that it has lost. */
@@ -282,7 +372,7 @@ public final class CommandExecutor {
     }
 
     private CommandRun lost(Run run, CommandRun execution, String why) {
-        if (!repeatable(execution)) {
+        if (!repeatable(execution) || run.abortedCommand().isPresent()) {
             return unknown(run, execution, why);
         }
         try {
@@ -304,21 +394,18 @@ public final class CommandExecutor {
     }
 
     private CommandRun unknown(Run run, CommandRun execution, String why) {
-        return ended(
-                run, execution, State.UNKNOWN, "the outcome of command " + execution.command() + " is unknown: " + why);
+        return ended(run, execution.unknown(why));
     }
 
-    private CommandRun ended(Run run, CommandRun execution, State outcome, String why) {
-        CommandRun ended = execution.ended(outcome, why);
-        results.put(run.id(), new Result(execution, ended));
-        log(run, execution, (outcome == State.DONE ? execution.command() + " done" : why) + "\n");
+    private CommandRun ended(Run run, CommandRun ended) {
+        results.put(run.id(), ended);
+        log(run, ended, (ended.detail().isEmpty() ? ended.command() + " done" : ended.detail()) + "\n");
         return ended;
     }
 
     private void received(Run run, CommandRun execution, State outcome, String why) {
-        Result known = results.get(run.id());
-        if (known == null || !known.execution().equals(execution)) {
-            var unused = ended(run, execution, outcome, why);
+        if (known(run, execution).isEmpty()) {
+            var unused = ended(run, execution.ended(outcome, why));
         }
     }
 
@@ -356,9 +443,11 @@ public final class CommandExecutor {
             return;
         }
         CommandRun execution = run.get().commands().executing().orElseThrow();
+        boolean brokeOff = result.getCode().equals(StepCode.IO_ERROR.name())
+                && result.getOutcome() != StepOutcome.STEP_OUTCOME_REFUSED;
         boolean unknown = result.getCode().equals(StepCode.COMMAND_LOST.name())
                 || result.getCode().equals(StepCode.STEP_CONFLICT.name())
-                || result.getCode().equals(StepCode.IO_ERROR.name())
+                || brokeOff
                 || !result.getToken().equals(token(execution));
         if (result.getOutcome() == StepOutcome.STEP_OUTCOME_DONE && !unknown) {
             received(run.get(), execution, State.DONE, "");

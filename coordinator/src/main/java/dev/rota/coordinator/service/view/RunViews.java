@@ -103,6 +103,11 @@ public final class RunViews {
                 .setSubject(r.id())
                 .setState(view.getState())
                 .addAllEvidence(r.failures());
+        Optional<CommandRun> awaited =
+                r.commands().executing().filter(c -> r.aborting() || r.cleansUp() || c.outOfReach());
+        if (awaited.isPresent()) {
+            return awaitedCommand(b, r, awaited.get());
+        }
         if (r.hasFailedUndo()) {
             if (!(r.status() instanceof RunStatus.Stopped)) {
                 b.addAnswers(answer("retry undo", "run the failed undo commands again", "rota run retry " + r.id()));
@@ -133,7 +138,7 @@ public final class RunViews {
             return b.setWaitingFor(what + barred.getSentence() + next)
                     .setSince(barred.getSince())
                     .setCode(barred.getCode())
-                    .addAnswers(abort(r))
+                    .addAllAnswers(abort(r))
                     .build();
         } else if (r.ended() && r.awaitsAnswer()) {
             if (!r.hasFailedUndo()) {
@@ -165,12 +170,28 @@ public final class RunViews {
                     .build();
         }
         r.work().ifPresent(w -> {
-            b.setWaitingFor(at(r)).setSince(TimeCodec.timestamp(w.since()));
+            String end = r.aborting() && !w.rollout().isEmpty() ? ", whose rollout ends at its next safe point" : "";
+            b.setWaitingFor(at(r) + end).setSince(TimeCodec.timestamp(w.since()));
             if (!w.rollout().isEmpty()) {
                 b.addAnswers(answer("why", "show what its rollout is waiting for", "rota why " + w.rollout()));
             }
         });
-        return b.addAnswers(abort(r)).build();
+        return b.addAllAnswers(abort(r)).build();
+    }
+
+    private static Explanation awaitedCommand(Explanation.Builder b, Run r, CommandRun command) {
+        if (r.strandedCommand().isPresent()) {
+            b.addAnswers(answer(
+                    "confirm",
+                    "if you have made sure that the command no longer runs: stop waiting for it",
+                    "rota run confirm " + r.id()));
+        }
+        String ending = r.abortedCommand().isPresent() && !command.outOfReach() ? "; it has been told to stop" : "";
+        return b.setWaitingFor(command.awaited() + ending)
+                .setSince(TimeCodec.timestamp(command.since()))
+                .addAnswers(logs(r))
+                .addAllAnswers(abort(r))
+                .build();
     }
 
     private Optional<Rollout> rollout(Run r) {
@@ -250,8 +271,9 @@ public final class RunViews {
         RunStatus.Working w = r.work().orElseThrow();
         String command = r.commands()
                 .executing()
-                .filter(c -> c.step() == r.number() && !c.node().isEmpty())
-                .map(c -> "on " + c.node())
+                .filter(c ->
+                        c.step() == r.number() && (c.outOfReach() || !c.node().isEmpty()))
+                .map(c -> c.outOfReach() ? "waiting for " + c.awaited() : "on " + c.node())
                 .orElse("");
         return b.setState(held ? "held" : "running")
                 .setAttempt(w.attempt())
@@ -292,7 +314,8 @@ public final class RunViews {
             if (!end.rollout().isEmpty()) {
                 b.addAnswers(answer("why", "show the outcome of its rollout", "rota why " + end.rollout()));
             }
-            return Optional.of(b.addAllAnswers(waysOn(r)).addAnswers(abort(r)).build());
+            return Optional.of(
+                    b.addAllAnswers(waysOn(r)).addAllAnswers(abort(r)).build());
         }
         if (r.manualTask().isPresent()) {
             return Optional.of(Hold.newBuilder()
@@ -304,7 +327,7 @@ public final class RunViews {
                             "confirm",
                             "confirm that the step is done or not needed, and continue",
                             "rota run confirm " + r.script().name()))
-                    .addAnswers(abort(r))
+                    .addAllAnswers(abort(r))
                     .build());
         }
         Optional<Hold> ofRollout = rollout.filter(Rollout::hasHold).map(Rollout::getHold);
@@ -375,11 +398,14 @@ public final class RunViews {
                 + r.step().map(s -> " (" + s.name() + ")").orElse("");
     }
 
-    private static Answer abort(Run r) {
-        return answer(
-                "abort",
-                "abort the run; completed steps are not undone",
-                "rota run abort " + r.script().name());
+    /** Empty if the run is ending already. */
+    private static List<Answer> abort(Run r) {
+        return r.aborting() || r.cleansUp() || r.ended()
+                ? List.of()
+                : List.of(answer(
+                        "abort",
+                        "abort the run; completed steps are not undone",
+                        "rota run abort " + r.script().name()));
     }
 
     /** What a step would do, as it would be planned now. */

@@ -31,6 +31,7 @@ final class Events {
             case "until-health-gate" -> world.awaitHealthGate();
             case "fail" -> world.arm(Phase.valueOf(a.at(1).toUpperCase(Locale.ROOT)), Fault.valueOf(a.at(2)));
             case "fail-command" -> world.commands().fail(a.at(1));
+            case "hang-command" -> world.commands().hang(a.at(1));
             case "rehearsals" -> world.rehearsals(a.at(1));
             case "outage" -> world.outage(1_000L * a.number("outage"));
             case "leader" -> world.strikeLeader(LEADER_FAULTS.indexOf(a.at(1)));

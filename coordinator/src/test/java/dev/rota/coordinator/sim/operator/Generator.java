@@ -275,7 +275,9 @@ final class Generator {
     }
 
     private void commandFault() {
-        if (chance(50)) {
+        if (chance(15)) {
+            line("hang-command " + pick("silence", "unsilence", "report"));
+        } else if (chance(50)) {
             line("fail-command "
                     + pick("silence", "unsilence", "banner", "unbanner", "vacuum", "compact", "warm", "report"));
         } else {

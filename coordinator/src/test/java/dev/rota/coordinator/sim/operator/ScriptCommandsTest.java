@@ -7,6 +7,7 @@ import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.StandingScript;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -109,6 +110,15 @@ class ScriptCommandsTest {
             s.run("rota run confirm nightly");
             awaitRun(s, Run::ended);
             assertThat(ran(s)).containsExactly("vacuum n1", "vacuum n2", "vacuum n3");
+        });
+    }
+
+    @Test
+    void aCommandThatTheAgentCannotRecordHasFailed() {
+        Scripted.run(PLAIN, s -> {
+            s.run("fail run REFUSED", "rota run vacuum");
+            awaitRun(s, ScriptCommandsTest::stopped);
+            assertThat(((RunStatus.Stopped) run(s).status()).end().code()).isEqualTo("COMMAND_FAILED");
         });
     }
 
@@ -294,6 +304,95 @@ class ScriptCommandsTest {
             awaitRun(s, Run::ended);
             assertThat(run(s).status().endedAt().orElseThrow()).isAfterOrEqualTo(deadline);
             assertThat(ran(s)).hasSizeLessThan(2);
+        });
+    }
+
+    private static Instant awaitCommand(Scripted s, String name) {
+        awaitRun(
+                s,
+                run -> run.commands()
+                        .executing()
+                        .filter(c -> c.command().equals(name))
+                        .isPresent());
+        s.run("sleep 1");
+        return run(s).commands().executing().orElseThrow().deadline();
+    }
+
+    private static void endsAbortedBefore(Scripted s, Instant deadline) {
+        awaitRun(s, Run::ended);
+        assertThat(run(s).status()).isInstanceOf(RunStatus.Aborted.class);
+        assertThat(run(s).status().endedAt().orElseThrow()).isBefore(deadline);
+    }
+
+    @Test
+    void anAbortEndsTheLeadersCommandButNotTheCleanUp() {
+        Scripted.run(PLAIN, s -> {
+            s.run("hang-command silence", "rota run silence vacuum report");
+            Instant deadline = awaitCommand(s, "silence");
+            s.run("rota run abort nightly");
+            endsAbortedBefore(s, deadline);
+            assertThat(ran(s)).containsExactly("unsilence", "report aborted");
+            assertThat(s.world().commands().input().lines())
+                    .containsExactly(
+                            "1\tfailed\trun silence\t-\tcommand silence: it was aborted",
+                            "2\tnot-run\trun vacuum on shop\t-\t-");
+        });
+    }
+
+    @Test
+    void anAbortEndsTheCommandOfANode() {
+        Scripted.run(PLAIN, s -> {
+            s.run("fail run TIMES_OUT_BEFORE_EFFECT", "rota run silence vacuum");
+            Instant deadline = awaitCommand(s, "vacuum");
+            s.run("rota run abort nightly");
+            endsAbortedBefore(s, deadline);
+            assertThat(ran(s)).containsExactly("silence", "unsilence");
+        });
+    }
+
+    @Test
+    void anEarlierLeaderEndsItsCommandAndAnOperatorSaysSo() {
+        Scripted.run(PLAIN, s -> {
+            s.run("hang-command silence", "rota run silence");
+            Instant deadline = awaitCommand(s, "silence");
+            s.run("leader deposed");
+            awaitRun(s, run -> run.commands().executing().orElseThrow().outOfReach());
+            assertThat(s.output("rota doctor")).contains("out of reach");
+            s.run("rota run abort nightly", "sleep 2");
+            assertThat(s.world().commands().runOnLeaders()).isFalse();
+            assertThat(s.output("rota why nightly"))
+                    .contains(deadline.truncatedTo(ChronoUnit.SECONDS).toString(), "rota run confirm")
+                    .doesNotContain("rota run abort");
+            s.run("rota run confirm nightly");
+            endsAbortedBefore(s, deadline);
+            assertThat(ran(s)).containsExactly("unsilence");
+        });
+    }
+
+    @Test
+    void anOperatorEndsTheWaitForANodeThatIsGone() {
+        Scripted.run(PLAIN, s -> {
+            s.run("sleep 60", "fail run TIMES_OUT_BEFORE_EFFECT", "rota run silence vacuum");
+            Instant deadline = awaitCommand(s, "vacuum");
+            s.run("stop-agent n1");
+            awaitRun(s, run -> run.commands().executing().orElseThrow().outOfReach());
+            assertThat(s.output("rota run confirm nightly")).contains("NOT_NOW");
+            s.run("rota run abort nightly", "rota run confirm nightly");
+            endsAbortedBefore(s, deadline);
+            assertThat(ran(s)).containsExactly("silence", "unsilence");
+        });
+    }
+
+    @Test
+    void aReportLearnsOfAFailedStepAndAFailedUndo() {
+        Scripted.run(PLAIN, s -> {
+            s.run("fail-command unsilence", "fail-command vacuum", "rota run silence restart vacuum report");
+            awaitRun(s, ScriptCommandsTest::stopped);
+            assertThat(s.world().commands().input().lines())
+                    .containsExactly(
+                            "1\tundo-failed\trun silence\t-\tcommand unsilence: exit 1",
+                            "2\tdone\trestart shop\tshop-1\t-",
+                            "3\tfailed\trun vacuum on shop\t-\ton n1, exit 1");
         });
     }
 

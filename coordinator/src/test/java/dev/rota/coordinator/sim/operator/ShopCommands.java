@@ -4,6 +4,7 @@ import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.port.check.Check;
 import dev.rota.coordinator.port.check.CheckResult;
+import dev.rota.coordinator.port.check.CommandProcess;
 import dev.rota.coordinator.port.check.ExternalChecks;
 import dev.rota.coordinator.port.check.NamedCommand;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -16,12 +17,15 @@ import dev.rota.wire.agent.v1.HostCommand;
 import dev.rota.wire.agent.v1.RunStep;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,7 +46,10 @@ final class ShopCommands {
     private final Set<Use> started = new HashSet<>();
     private final Set<Use> inEffect = new HashSet<>();
     private final Set<String> failing = new HashSet<>();
+    private final Set<String> hanging = new HashSet<>();
+    private final List<LeaderProcess> processes = new ArrayList<>();
     private final List<String> log = new ArrayList<>();
+    private String input = "";
 
     ShopCommands(OperatorWorld world) {
         this.world = world;
@@ -66,19 +73,76 @@ final class ShopCommands {
 
     /** A leader's command outlives its process, which then never learns the result. */
     ExternalChecks onLeader(Executor process) {
-        return (check, timeout, answer) -> {
-            Check.Run command = (Check.Run) check;
-            Use use = new Use(
+        Map<String, CommandProcess> own = new HashMap<>();
+        return new ExternalChecks() {
+            @Override
+            public void ask(Check check, Duration timeout, Consumer<CheckResult> answer) {
+                Check.Run command = (Check.Run) check;
+                LeaderProcess child =
+                        new LeaderProcess(command, result -> process.execute(() -> answer.accept(result)));
+                own.put(command.job(), child);
+                processes.add(child);
+                begins(child.use);
+                long takes = hanging.remove(child.use.command())
+                        ? Long.MAX_VALUE
+                        : 200 + world.schedule().random(2_000);
+                world.schedule().in(Math.min(timeout.toMillis(), takes), child::complete);
+            }
+
+            @Override
+            public Optional<CommandProcess> process(String job) {
+                return Optional.ofNullable(own.get(job));
+            }
+        };
+    }
+
+    private final class LeaderProcess implements CommandProcess {
+        private final Check.Run command;
+        private final Use use;
+        private final Consumer<CheckResult> answer;
+
+        LeaderProcess(Check.Run command, Consumer<CheckResult> answer) {
+            this.command = command;
+            this.answer = answer;
+            use = new Use(
                     command.environment().getOrDefault("ROTA_RUN", ""),
                     LEADER,
                     command.command().get(0));
-            begins(use);
-            world.schedule()
-                    .in(Math.min(timeout.toMillis(), 200 + world.schedule().random(2_000)), () -> {
-                        String error = perform(use, command.environment().getOrDefault("ROTA_OUTCOME", ""));
-                        process.execute(() -> answer.accept(new CheckResult(error.isEmpty(), error)));
-                    });
-        };
+        }
+
+        void complete() {
+            if (processes.remove(this)) {
+                input = command.input();
+                String error = perform(use, command.environment().getOrDefault("ROTA_OUTCOME", ""));
+                answer.accept(new CheckResult(error.isEmpty(), error));
+            }
+        }
+
+        @Override
+        public boolean runs() {
+            return processes.contains(this);
+        }
+
+        @Override
+        public void end() {
+            if (processes.remove(this)) {
+                answer.accept(new CheckResult(false, "exit status 143"));
+            }
+        }
+    }
+
+    /** The next execution of the leader's command takes its whole time limit. */
+    void hang(String command) {
+        hanging.add(command);
+    }
+
+    boolean runOnLeaders() {
+        return !processes.isEmpty();
+    }
+
+    /** The standard input of the last command that a leader has completed. */
+    String input() {
+        return input;
     }
 
     void begins(RunStep order) {
@@ -133,6 +197,7 @@ final class ShopCommands {
 
     void heal() {
         failing.clear();
+        hanging.clear();
     }
 
     /** The operator has manually undone what Rota reported for this run. */
@@ -150,6 +215,9 @@ final class ShopCommands {
 
     void committed(CoordinatorState state) {
         for (Run run : state.runs().all()) {
+            run.commands().all().stream()
+                    .filter(c -> c.detail().endsWith("has confirmed that it no longer runs"))
+                    .forEach(c -> endManually(new Use(run.id(), c.node(), c.command())));
             // The operator may repeat what Rota has reported as failed or unknown.
             run.commands().all().stream()
                     .filter(c -> c.broke() || c.state() == CommandRun.State.UNDO_FAILED)
@@ -165,6 +233,15 @@ final class ShopCommands {
                     .ifPresent(use -> {
                         throw new Breach("an undo is neither run nor reported", use.toString());
                     });
+        }
+    }
+
+    /** An operator confirms only what is true. */
+    private void endManually(Use use) {
+        if (use.host().equals(LEADER)) {
+            List.copyOf(processes).stream().filter(p -> p.use.equals(use)).forEach(LeaderProcess::end);
+        } else {
+            world.agent(use.host()).endCommands(order -> use(order).equals(use));
         }
     }
 

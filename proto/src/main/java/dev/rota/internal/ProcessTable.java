@@ -1,4 +1,4 @@
-package dev.rota.agent.exec;
+package dev.rota.internal;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +13,9 @@ import java.util.OptionalLong;
 
 /** Inspects processes through {@code /proc}. Zombies count as not running. */
 public final class ProcessTable {
+    /** Marks the agent's wrapper among the processes of the host. */
+    public static final String WRAPPER_MARK = "rota-job";
+
     private static final Path PROC = Path.of("/proc");
     /** The indexes of the parent, process group and start time among the fields after the command name in {@code stat}. */
     private static final int PARENT = 1;
@@ -56,9 +59,15 @@ public final class ProcessTable {
 
     /** Whether any process of a group runs. */
     public static boolean groupRuns(long group) {
+        return !group(group).isEmpty();
+    }
+
+    /** The running processes of a group. */
+    public static List<Long> group(long group) {
         String wanted = Long.toString(group);
         return pids().stream()
-                .anyMatch(pid -> stat(pid).filter(s -> s[GROUP].equals(wanted)).isPresent());
+                .filter(pid -> stat(pid).filter(s -> s[GROUP].equals(wanted)).isPresent())
+                .toList();
     }
 
     /** Whether a process leads its own group, so that a signal to the group reaches only it and what it started. */
@@ -72,7 +81,7 @@ public final class ProcessTable {
         List<Running> all = new ArrayList<>();
         for (long pid : pids()) {
             List<String> command = commandLine(pid);
-            if (pid != self && !command.isEmpty() && !command.contains(JobCommand.MARK) && runs(pid)) {
+            if (pid != self && !command.isEmpty() && !command.contains(WRAPPER_MARK) && runs(pid)) {
                 all.add(new Running(pid, command));
             }
         }
