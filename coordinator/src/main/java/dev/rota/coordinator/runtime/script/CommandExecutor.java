@@ -57,6 +57,9 @@ public final class CommandExecutor {
 
     private static final String JOB_PREFIX = "_run.";
 
+    /** Half of a step's log, which leaves room for the end of the output. */
+    private static final long MAX_STREAMED = 1 << 19;
+
     private final ClusterConfig config;
     private final AgentRegistry agents;
     private final AgentLinks links;
@@ -71,6 +74,9 @@ public final class CommandExecutor {
 
     /** The results that have arrived and are not committed yet, by run. */
     private final Map<String, CommandRun> results = new HashMap<>();
+
+    /** How many characters the command of each run has sent while it was running. */
+    private final Map<String, Long> streamed = new ConcurrentHashMap<>();
 
     /** Each agent's latest connection. */
     private final Map<String, Connection> connections = new ConcurrentHashMap<>();
@@ -134,6 +140,7 @@ public final class CommandExecutor {
         CommandRun execution =
                 new CommandRun(step, task, node, state, run.commands().started() + 1, now, now.plus(limit), "");
         claims.put(run.id(), new Claim(execution));
+        streamed.remove(run.id());
         return execution;
     }
 
@@ -424,6 +431,8 @@ public final class CommandExecutor {
     public void progress(String node, StepProgress progress) {
         if (!progress.getOutput().isEmpty()) {
             awaiting(replica.state(), node, progress.getId())
+                    .filter(run ->
+                            streamed.merge(run.id(), (long) progress.getOutput().length(), Long::sum) <= MAX_STREAMED)
                     .ifPresent(run -> log(run, run.commands().executing().orElseThrow(), progress.getOutput()));
         }
     }
@@ -443,6 +452,10 @@ public final class CommandExecutor {
             return;
         }
         CommandRun execution = run.get().commands().executing().orElseThrow();
+        Long sent = streamed.remove(run.get().id());
+        if (sent != null && sent > MAX_STREAMED) {
+            log(run.get(), execution, "\n[the rest is omitted, except for its end]\n" + result.getOutputTail());
+        }
         boolean brokeOff = result.getCode().equals(StepCode.IO_ERROR.name())
                 && result.getOutcome() != StepOutcome.STEP_OUTCOME_REFUSED;
         boolean unknown = result.getCode().equals(StepCode.COMMAND_LOST.name())
@@ -472,5 +485,6 @@ public final class CommandExecutor {
     void retain(Set<String> active) {
         claims.keySet().retainAll(active);
         results.keySet().retainAll(active);
+        streamed.keySet().retainAll(active);
     }
 }
