@@ -15,13 +15,15 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 
 /**
  * Commits calendar admissions for active rollouts. Reevaluates at calendar boundaries, on calendar changes and on every
@@ -36,7 +38,7 @@ public final class AdmissionScheduler {
     private final Clock clock;
     private final ClockSkewMonitor clocks;
     private final ScheduledExecutorService loop;
-    private final BiConsumer<String, Event> propose;
+    private final BiPredicate<String, Event> propose;
     private final Restriction waiting;
 
     public AdmissionScheduler(
@@ -45,7 +47,7 @@ public final class AdmissionScheduler {
             Clock clock,
             ClockSkewMonitor clocks,
             ScheduledExecutorService loop,
-            BiConsumer<String, Event> propose,
+            BiPredicate<String, Event> propose,
             Restriction waiting) {
         this.state = state;
         this.proposer = proposer;
@@ -101,6 +103,7 @@ public final class AdmissionScheduler {
                 .sorted(ClusterQueue.ORDER)
                 .toList();
         readings.keySet().retainAll(active.stream().map(RolloutState::id).toList());
+        Set<String> surveying = new HashSet<>();
         for (RolloutState listed : active) {
             // An admission changes what the next rollout of the same cluster may do.
             CoordinatorState current = proposer.tip().orElseGet(tip::get);
@@ -115,8 +118,14 @@ public final class AdmissionScheduler {
             boolean premature = admission.open(now)
                     && !r.admission().open(now)
                     && !calendar.equals(state.get().calendar());
-            if (!premature && !admission.equals(r.admission())) {
-                propose.accept(r.id(), new Event.Admitted(admission, now));
+            boolean queued = admission.open(now) && surveying.contains(r.plan().cluster());
+            if (!premature && !queued && !admission.equals(r.admission())) {
+                // The guard drops the event until the survey for it has been answered. The rollout keeps its place
+                // meanwhile.
+                boolean evaluated = propose.test(r.id(), new Event.Admitted(admission, now));
+                if (!evaluated) {
+                    surveying.add(r.plan().cluster());
+                }
             }
         }
         readings.values().stream()

@@ -223,11 +223,13 @@ class QueueTest {
         });
     }
 
-    @Test
-    void aHeldCopyIsRetriedInTheNextOpening() {
+    @ParameterizedTest
+    @ValueSource(strings = {"stage", "backup", "copy"})
+    void aHeldStepIsRetriedInTheNextOpening(String phase) {
         Scripted.run(EnumSet.of(Trait.RESTORE, Trait.COPIES), s -> {
-            s.run("rota windows add night --short", "fail copy FAILS_BEFORE_EFFECT", "rota run backup --repeat");
-            s.world().await(300_000, () -> s.rollouts().contains("shop-1 held"));
+            s.run("rota windows add night --short", "fail " + phase + " FAILS_BEFORE_EFFECT", "rota run 2.0 --repeat");
+            s.run("sleep 200");
+            assertThat(s.rollouts()).containsExactly("shop-1 held");
 
             assertThat(awaitEnd(s, "nightly-1").status()).isInstanceOf(RunStatus.Succeeded.class);
             s.run("rota run remove nightly");
