@@ -54,7 +54,7 @@ final class ShopSteps {
     }
 
     static int release(String version) {
-        return version.charAt(0) - '0';
+        return Integer.parseInt(version.split("\\D", -1)[0]);
     }
 
     /** A revert that leaves no trace undoes a step in progress, which then runs again. */
