@@ -192,7 +192,7 @@ public final class CommandExecutor {
         if (own && !aborted) {
             return known(run, execution);
         }
-        Optional<CommandProcess> process = checks.process(job(run, execution).getRolloutId());
+        Optional<CommandProcess> process = checks.process(processName(run, execution));
         boolean inTime = clock.now().isBefore(execution.deadline());
         boolean cannotBeEnded = overdue(execution) && heardAgents();
         if (process.filter(CommandProcess::runs).isPresent() && !cannotBeEnded) {
@@ -222,7 +222,7 @@ public final class CommandExecutor {
         }
         for (Run run : replica.state().runs().active()) {
             run.abortedCommand()
-                    .flatMap(execution -> checks.process(job(run, execution).getRolloutId()))
+                    .flatMap(execution -> checks.process(processName(run, execution)))
                     .ifPresent(CommandProcess::end);
         }
     }
@@ -315,7 +315,7 @@ public final class CommandExecutor {
                     ScriptChecks.command(config, execution.command()).run().command(),
                     environment,
                     input(run, execution),
-                    job(run, execution).getRolloutId());
+                    processName(run, execution));
             checks.ask(check, limit, answer -> {
                 if (!answer.output().isBlank()) {
                     log(run, execution, answer.output().stripTrailing() + "\n");
@@ -372,6 +372,11 @@ public final class CommandExecutor {
                 .setPhase(Phase.RUN.label())
                 .setAttempt(1)
                 .build();
+    }
+
+    /** A restored coordinator may use a job's id again, but not with its token. */
+    private static String processName(Run run, CommandRun execution) {
+        return job(run, execution).getRolloutId() + "." + token(execution);
     }
 
     private static String token(CommandRun execution) {
