@@ -38,7 +38,7 @@
 # deploy/bench.sh copy [--size MB] [DIRECTORY]
 #   what a copy to a restic repository adds to the outage, and how much of 2,000 MB it sends again; needs root, weed and 15 GB of disk
 # deploy/bench.sh idle [--deb FILE] [DIRECTORY]
-#   the memory and CPU time of a single server with eight idle Compose projects; needs root, takes about twelve minutes and exits with 3 if
+#   the memory and CPU time of a single server with eight idle Compose projects; needs root, takes about 23 minutes and exits with 3 if
 #   a target is missed
 # DIRECTORY: the work directory (default: below deploy/target, on the same disk as the sources).
 set -eu

@@ -5,8 +5,8 @@
 set -euo pipefail
 export LC_ALL=C.UTF-8
 
-readonly PROJECTS=8 MEMORY_TARGET_MB=300 CPU_TARGET_PERCENT=2 SETTLE=120 WINDOW=${BENCH_IDLE_SECONDS:-240}
-# An agent observes every 30 s, and repeats an observation for an hour at most.
+readonly PROJECTS=8 MEMORY_TARGET_MB=300 CPU_TARGET_PERCENT=2 SETTLE=120 WINDOW=${BENCH_IDLE_SECONDS:-900}
+# An agent observes every 30 s, and repeats an observation for an hour at most. The default window has one run of each project's smoke tests.
 readonly ROUND=60 REFRESH=3600
 
 # ticks UNIT...: the CPU time of their main processes, with that of the children that have ended.

@@ -175,6 +175,20 @@ tests:
           - exp_labels: {severity: warning, job: rota, cluster: chat, code: STALLED}
             exp_annotations: {summary: "chat has the alarm STALLED. Run: rota status"}
 
+  - name: smoke tests fail for ten minutes, with a failover
+    interval: 1m
+    input_series:
+      - {series: 'rota_alarms{job="rota", instance="c1", cluster="chat", code="SMOKE_FAILED"}', values: _ 1x4 stale}
+      - {series: 'rota_alarms{job="rota", instance="c2", cluster="chat", code="SMOKE_FAILED"}', values: _x6 1x4 stale}
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: RotaSmokeTestsFailing
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rota, cluster: chat}
+            exp_annotations: {summary: "Smoke tests of chat keep failing. Run: rota status"}
+      - {eval_time: 9m, alertname: RotaClusterAlarm, exp_alerts: []}
+      - {eval_time: 14m, alertname: RotaSmokeTestsFailing, exp_alerts: []}
+
   - name: the probe fails for a minute, and later for good
     interval: 1m
     input_series:

@@ -96,8 +96,15 @@ groups:
         annotations:
           summary: "{{ $labels.cluster }} has run two versions for longer than its limit. Run: rota why {{ $labels.cluster }}"
 
+      # The leader has confirmed the failure already.
+      - alert: RotaSmokeTestsFailing
+        expr: max by (job, cluster) (max_over_time(rota_alarms{code="SMOKE_FAILED"}[2m])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Smoke tests of {{ $labels.cluster }} keep failing. Run: rota status"
+
       - alert: RotaClusterAlarm
-        expr: max by (job, cluster, code) (max_over_time(rota_alarms{code!="MIXED_TOO_LONG"}[2m])) > 0
+        expr: max by (job, cluster, code) (max_over_time(rota_alarms{code!~"MIXED_TOO_LONG|SMOKE_FAILED"}[2m])) > 0
         for: 5m
         labels: {severity: warning}
         annotations:

@@ -99,7 +99,9 @@ final class ObservationQueue {
 
     /** Requests an observation that starts after this call. The request id is 0 for an unsolicited one. */
     void request(Observe request) {
-        if (request.getRequestId() != 0) {
+        // The leader repeats the smoke tests of an idle node without the census, and that announces no change.
+        boolean retest = request.getSmoke() && !request.getCensus();
+        if (request.getRequestId() != 0 && !retest) {
             invalidate();
         }
         Observe queries = request.toBuilder()

@@ -163,6 +163,7 @@ public final class CoordinatorApp implements AutoCloseable {
         resources.add(coordinator.handover().onLoss(agentLink::leadershipLost));
         PlanCreation operations = coordinator.newOperations(artifacts, peers::notes, watchers);
         coordinator.startScripts(operations);
+        coordinator.startRetests();
         coordinator.onTick(coordinator.copies()::poll);
         OperatorApi api = OperatorWiring.create(
                 coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), ProgramVersion.text());

@@ -4,16 +4,20 @@ import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.catalogue.HopFailure;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
+import dev.rota.coordinator.domain.monitoring.SmokeAlarm;
+import dev.rota.coordinator.domain.monitoring.SmokeAlarms;
 import dev.rota.coordinator.ledger.Registry;
 import dev.rota.wire.journal.registry.v1.AcceptedDataRecord;
 import dev.rota.wire.journal.registry.v1.HopFailureRecord;
 import dev.rota.wire.journal.registry.v1.RegistryChangeRecord;
 import dev.rota.wire.journal.registry.v1.ReleaseWatchRecord;
+import dev.rota.wire.journal.registry.v1.SmokeAlarmsRecord;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Encodes and applies the difference between two registries. */
 final class RegistryCodec {
@@ -56,6 +60,8 @@ final class RegistryCodec {
                 .forEach((cluster, names) -> b.putAcceptedData(
                         cluster,
                         AcceptedDataRecord.newBuilder().addAllNames(names).build()));
+        Deltas.diff(before.smokeAlarms(), after.smokeAlarms(), never -> {})
+                .forEach((cluster, alarms) -> b.putSmokeAlarms(cluster, encode(alarms)));
         return b.build();
     }
 
@@ -95,10 +101,42 @@ final class RegistryCodec {
             after = after.withAcceptedData(
                     accepted.getKey(), accepted.getValue().getNamesList());
         }
+        for (Map.Entry<String, SmokeAlarmsRecord> alarms :
+                change.getSmokeAlarmsMap().entrySet()) {
+            after = after.withSmokeAlarms(alarms.getKey(), decode(alarms.getValue()));
+        }
         Map<String, ReleaseWatch> watches = new TreeMap<>();
         change.getWatchesMap().forEach((cluster, watch) -> watches.put(cluster, decode(watch)));
         return after.withReleases(ReleaseRecordsCodec.apply(before.releases(), change))
                 .withWatches(Deltas.apply(before.watches(), watches, change.getRemovedWatchesList()));
+    }
+
+    private static SmokeAlarmsRecord encode(SmokeAlarms alarms) {
+        SmokeAlarmsRecord.Builder b = SmokeAlarmsRecord.newBuilder().setNotified(alarms.notified());
+        for (SmokeAlarm a : alarms.open()) {
+            b.addOpenBuilder()
+                    .setTitle(a.title())
+                    .setTest(a.test())
+                    .addAllNodes(a.nodes())
+                    .setCause(a.cause())
+                    .setSinceUs(TimeCodec.micros(a.since()))
+                    .setChange(a.change());
+        }
+        return b.build();
+    }
+
+    private static SmokeAlarms decode(SmokeAlarmsRecord r) {
+        return new SmokeAlarms(
+                r.getNotified(),
+                r.getOpenList().stream()
+                        .map(a -> new SmokeAlarm(
+                                a.getTitle(),
+                                a.getTest(),
+                                new TreeSet<>(a.getNodesList()),
+                                a.getCause(),
+                                TimeCodec.instant(a.getSinceUs()),
+                                a.getChange()))
+                        .toList());
     }
 
     private static ReleaseWatchRecord encode(ReleaseWatch w) {

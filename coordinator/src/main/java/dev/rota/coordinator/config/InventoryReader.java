@@ -13,6 +13,7 @@ import dev.rota.coordinator.domain.review.ReviewRule;
 import dev.rota.coordinator.plan.defaults.PlanDefaults;
 import dev.rota.coordinator.port.check.ClusterChecks;
 import dev.rota.coordinator.security.Names;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -81,6 +82,7 @@ final class InventoryReader {
                 "approval",
                 "rehearsal",
                 "review",
+                "retest",
                 "backups");
         Optional<Recipe> product =
                 map.get("recipe").filter(YamlNode::isScalar).flatMap(n -> recipes.flatMap(all -> all.find(n.string())));
@@ -105,8 +107,15 @@ final class InventoryReader {
                         required(map, "approval"),
                         review(map, reviewByDefault),
                         map.get("metric_gates").map(gates -> MetricGatesReader.read(gates, secrets)),
-                        required(map, "rehearsal")));
+                        required(map, "rehearsal"),
+                        map.get("retest").map(InventoryReader::retest).orElse(Optional.of(ClusterChecks.RETEST))));
         return new Cluster(name, recipe.map(this::recipe).orElse(""), members, assume(map.get("assume")));
+    }
+
+    private static Optional<Duration> retest(YamlNode node) {
+        return node.isScalar() && node.string().equals("never")
+                ? Optional.empty()
+                : Optional.of(node.duration(Duration.ofMinutes(1), Duration.ofHours(24)));
     }
 
     private static boolean required(YamlMap map, String key) {

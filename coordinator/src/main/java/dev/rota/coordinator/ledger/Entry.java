@@ -331,6 +331,9 @@ public sealed interface Entry {
         /** The request id prefix of the notification that a service is down, followed by the rollout's id. */
         public static final String SERVICE_DOWN = "service-down/";
 
+        /** The request id prefix of the notification that smoke tests keep failing, followed by {@code CLUSTER/NUMBER/ROLLOUT}. */
+        public static final String SMOKE_FAILED = "smoke-failed/";
+
         /** The request id prefix of notifications about a script that is not running, followed by {@code EVENT/CODE/NAME/UNIQUE}. */
         public static final String SCRIPT = "script/";
 

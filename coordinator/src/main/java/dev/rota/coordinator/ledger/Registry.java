@@ -9,6 +9,7 @@ import dev.rota.coordinator.domain.catalogue.ReleaseRecords;
 import dev.rota.coordinator.domain.catalogue.ReleaseWatch;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.InventoryChanges;
+import dev.rota.coordinator.domain.monitoring.SmokeAlarms;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
 import dev.rota.coordinator.domain.review.NotesReviews;
 import dev.rota.coordinator.rollout.state.ImmutableSorted;
@@ -35,7 +36,8 @@ public record Registry(
         SortedMap<String, ReleaseWatch> watches,
         List<HopFailure> hopFailures,
         ReleaseRecords releases,
-        SortedMap<String, SortedSet<String>> acceptedData)
+        SortedMap<String, SortedSet<String>> acceptedData,
+        SortedMap<String, SmokeAlarms> smokeAlarms)
         implements WithRegistry {
     public static final Registry EMPTY = new Registry(
             Access.NONE,
@@ -48,6 +50,7 @@ public record Registry(
             Collections.emptySortedMap(),
             List.of(),
             ReleaseRecords.NONE,
+            Collections.emptySortedMap(),
             Collections.emptySortedMap());
 
     public Registry {
@@ -65,6 +68,14 @@ public record Registry(
         changed.put(cluster, Collections.unmodifiableSortedSet(new TreeSet<>(names)));
         changed.values().removeIf(SortedSet::isEmpty);
         return withAcceptedData(ImmutableSorted.copyOf(changed));
+    }
+
+    public SmokeAlarms smokeAlarms(String cluster) {
+        return smokeAlarms.getOrDefault(cluster, SmokeAlarms.NONE);
+    }
+
+    public Registry withSmokeAlarms(String cluster, SmokeAlarms alarms) {
+        return withSmokeAlarms(ImmutableSorted.with(smokeAlarms, cluster, alarms));
     }
 
     /** A cluster that was created again with another product has none. */

@@ -8,11 +8,13 @@ import dev.rota.coordinator.domain.notification.NotificationId;
 import dev.rota.coordinator.domain.notification.NotificationKind;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.RolloutDescriptions;
+import dev.rota.coordinator.explain.SmokeAlarmText;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.rollout.engine.CanaryPause;
 import dev.rota.coordinator.rollout.state.Event;
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import java.time.Instant;
@@ -162,6 +164,19 @@ public final class NotificationRules {
                         .ifPresent(r -> told.about(
                                 r, NotificationKind.HELD, DiagnosticCode.SERVICE_DOWN.name(), "", e.text(), why(r)));
                 return List.copyOf(told.all);
+            }
+            if (e.requestId().startsWith(Entry.Announced.SMOKE_FAILED)) {
+                String change = e.requestId().substring(e.requestId().lastIndexOf('/') + 1);
+                return List.of(new Notification(
+                        new NotificationId(index, 1),
+                        NotificationKind.HELD,
+                        HoldCode.SMOKE_FAILED.name(),
+                        clusters,
+                        change,
+                        "",
+                        e.text(),
+                        e.at(),
+                        SmokeAlarmText.command(before, e.cluster(), change)));
             }
             if (e.requestId().startsWith(Entry.Announced.REHEARSAL)) {
                 String[] parts = e.requestId().split("/", -1);

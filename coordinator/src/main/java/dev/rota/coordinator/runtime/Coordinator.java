@@ -45,6 +45,7 @@ import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
 import dev.rota.coordinator.runtime.drift.DataMonitor;
 import dev.rota.coordinator.runtime.drift.DriftMonitor;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
+import dev.rota.coordinator.runtime.drift.SmokeMonitor;
 import dev.rota.coordinator.runtime.inventory.ConfigurationChanges;
 import dev.rota.coordinator.runtime.inventory.NodeChanges;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -382,6 +383,15 @@ public final class Coordinator implements AutoCloseable {
         core.ticks.subscribe(() -> planning.advanceChecks.tick(inspector));
         core.ticks.subscribe(runner::look);
         var unused = core.watchers.watch(id -> runner.changed());
+    }
+
+    /** Repeats the smoke tests whenever this member leads. Call once. */
+    public void startRetests() {
+        SmokeMonitor monitor = new SmokeMonitor(
+                core.state, core.config, observation.agents, observation.looks, core.proposer, core.clock);
+        post(() -> observation.looks.onSmokeTests(monitor::tested));
+        core.elected.subscribe(() -> post(monitor::reset));
+        core.ticks.subscribe(monitor::tick);
     }
 
     /** The components that use release sources. */

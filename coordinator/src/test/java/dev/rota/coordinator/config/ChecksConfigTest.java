@@ -37,6 +37,13 @@ class ChecksConfigTest {
     }
 
     @Test
+    void readsTheIntervalOfTheSmokeTests() throws IOException {
+        assertThat(load("retest: 2h").retest()).contains(Duration.ofHours(2));
+        assertThat(load("retest: never").retest()).isEmpty();
+        assertThatThrownBy(() -> load("retest: 5s")).hasMessageContaining("1m");
+    }
+
+    @Test
     void readsAProbeAndBlockers() throws IOException {
         ClusterChecks c = load("""
                 probe: {http: "http://127.0.0.1:8080/ready", expect: '^ok', status: [200..299, 304], every: 500ms}

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.domain.inventory;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -26,6 +27,28 @@ public record SmokeReport(
 
     /** The failure of an error log that can no longer be read. */
     private static final String UNREADABLE_LOG = "error log/unreadable";
+
+    /** The start of the name of a failure that is a new kind of error in the log. */
+    public static final String LOGGED_ERROR = "error log/";
+
+    private static final String UNITS = "systemd units/";
+
+    /** The test to which a failure belongs. Both a title and an item may contain slashes. */
+    public String title(String failure) {
+        return tests.stream()
+                .filter(test -> (failure + "/").startsWith(test + "/"))
+                .max(Comparator.comparingInt(String::length))
+                .orElse(failure);
+    }
+
+    public static boolean timedOut(String failure) {
+        return failure.endsWith(TIME_LIMIT);
+    }
+
+    /** Whether a failure is about the host's other services, which matter only for what the node's last turn did to them. */
+    public static boolean comparesWithLastTurn(String failure) {
+        return failure.startsWith(UNITS);
+    }
 
     /** Whether a failure only says that the test has no result. */
     public static boolean inconclusive(String failure) {
@@ -62,6 +85,11 @@ public record SmokeReport(
         return failure.endsWith(NO_RESULT)
                 ? node + " has no result for the census '" + censusTitle(failure) + "': " + cause
                 : node + " fails the smoke test '" + failure + "': " + cause;
+    }
+
+    /** Whether an earlier failure is gone. An error is once the node no longer lists it, which takes ten quiet minutes or another turn. */
+    public boolean hasNo(String failure) {
+        return passes(failure) && errors.stream().noneMatch(error -> failure.equals(LOGGED_ERROR + error.kind()));
     }
 
     /** Whether an earlier failure is proven to be gone. */

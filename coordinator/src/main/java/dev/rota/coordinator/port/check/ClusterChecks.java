@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param review when a plan needs a verdict on its release notes
  * @param metrics the metric gates, if any
  * @param rehearsal a soft upgrade must be rehearsed first
+ * @param retest how often the smoke tests are repeated when nothing has changed; empty if they run only on request and in rollouts
  */
 public record ClusterChecks(
         Optional<Probe> probe,
@@ -29,9 +30,25 @@ public record ClusterChecks(
         boolean approval,
         ReviewRule review,
         Optional<Metrics> metrics,
-        boolean rehearsal) {
+        boolean rehearsal,
+        Optional<Duration> retest) {
+    public static final Duration RETEST = Duration.ofMinutes(15);
+
     public ClusterChecks {
         blockers = List.copyOf(blockers);
+    }
+
+    /** With the default interval of the smoke tests. */
+    public ClusterChecks(
+            Optional<Probe> probe,
+            List<Blocker> blockers,
+            boolean quorum,
+            PlanDefaults defaults,
+            boolean approval,
+            ReviewRule review,
+            Optional<Metrics> metrics,
+            boolean rehearsal) {
+        this(probe, blockers, quorum, defaults, approval, review, metrics, rehearsal, Optional.of(RETEST));
     }
 
     public ClusterChecks(Optional<Probe> probe, List<Blocker> blockers) {
@@ -76,7 +93,7 @@ public record ClusterChecks(
     }
 
     public ClusterChecks withReview(ReviewRule rule) {
-        return new ClusterChecks(probe, blockers, quorum, defaults, approval, rule, metrics, rehearsal);
+        return new ClusterChecks(probe, blockers, quorum, defaults, approval, rule, metrics, rehearsal, retest);
     }
 
     public Optional<ProbePlan> probePlan() {

@@ -2,6 +2,7 @@ package dev.rota.coordinator.rollout.turn;
 
 import dev.rota.coordinator.domain.inventory.LoggedError;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.List;
@@ -13,11 +14,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the errors that began with a node's turn, keep recurring, and are absent from the logs of the untouched nodes. */
-final class NewErrors {
+public final class NewErrors {
 
     private NewErrors() {}
 
-    static List<BaselineProblem> of(RolloutState s, Map<String, NodeObservation> view, String node) {
+    public static List<BaselineProblem> of(RolloutState s, Map<String, NodeObservation> view, String node) {
         Set<String> elsewhere = view.values().stream()
                 .filter(o -> !o.node().equals(node) && !s.changed(o.node()))
                 .flatMap(NewErrors::errors)
@@ -31,7 +32,7 @@ final class NewErrors {
                         node,
                         BaselineProblem.SMOKE_FAILED,
                         node + " logs an error that began with its turn: " + error.text(),
-                        "error log/" + error.kind()))
+                        SmokeReport.LOGGED_ERROR + error.kind()))
                 .filter(accepted.negate())
                 .toList();
     }

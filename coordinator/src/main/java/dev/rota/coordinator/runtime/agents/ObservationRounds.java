@@ -44,6 +44,7 @@ public final class ObservationRounds {
     private final Map<Long, Round> open = new ConcurrentHashMap<>();
     private volatile Roles known = new Roles(new Inventory(List.of()), Map.of());
     private long lastRequest;
+    private Consumer<SortedMap<String, NodeObservation>> smokeListener = view -> {};
 
     private record Roles(Inventory inventory, Map<String, String> byNode) {}
 
@@ -102,17 +103,34 @@ public final class ObservationRounds {
             Observe.Builder what,
             Set<String> stopping,
             Consumer<SortedMap<String, NodeObservation>> done) {
+        ask(nodes, what.setCensus(what.getCensus() || what.getSmoke()), stopping, done);
+    }
+
+    /** Runs the smoke tests without the census, which only a rollout can compare. */
+    public void retest(Collection<String> nodes, Consumer<SortedMap<String, NodeObservation>> done) {
+        ask(nodes, Observe.newBuilder().setSmoke(true), Set.of(), done);
+    }
+
+    /** Sets what sees the responses of every round with smoke tests. */
+    public void onSmokeTests(Consumer<SortedMap<String, NodeObservation>> listener) {
+        smokeListener = listener;
+    }
+
+    private void ask(
+            Collection<String> nodes,
+            Observe.Builder what,
+            Set<String> stopping,
+            Consumer<SortedMap<String, NodeObservation>> done) {
         long id = ++lastRequest;
         nodes.stream().findFirst().map(revision).ifPresent(what::setRecipeDigest);
-        what.setCensus(what.getCensus() || what.getSmoke());
         CoordinatorMessage ask = CoordinatorMessage.newBuilder()
                 .setObserve(what.setRequestId(id))
                 .build();
-        Duration limit = what.getSurvey() || what.getCensus()
+        Duration limit = what.getSurvey() || what.getCensus() || what.getSmoke()
                 ? SURVEY_TIMEOUT.plusMinutes(what.getExtraMinutes())
                 : ANSWER_TIMEOUT;
         ScheduledFuture<?> timeout = loop.schedule(() -> finish(id), limit.toMillis(), TimeUnit.MILLISECONDS);
-        Round round = new Round(nodes, done, timeout);
+        Round round = new Round(nodes, what.getSmoke() ? done.andThen(smokeListener) : done, timeout);
         open.put(id, round);
         boolean last = nodes.isEmpty();
         Map<String, String> roles = roles();

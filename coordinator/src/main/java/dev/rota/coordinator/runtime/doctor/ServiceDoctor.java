@@ -8,10 +8,13 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.ObservedConfiguration;
+import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.monitoring.LoginCoverage;
 import dev.rota.coordinator.domain.monitoring.MemberDifferences;
+import dev.rota.coordinator.domain.monitoring.SmokeAlarm;
 import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.explain.SmokeAlarmText;
 import dev.rota.coordinator.history.ConfigurationHistory;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.plan.ClusterSurvey;
@@ -211,15 +214,23 @@ public final class ServiceDoctor {
             }
             for (BaselineProblem failure : BaselineProblem.smoke(o)) {
                 if (o.smoke().isPresent()) {
-                    add(
+                    smokeFailure(
                             node,
-                            HoldCode.SMOKE_FAILED,
+                            failure.test(),
                             failure.sentence(),
-                            suspicion(o, failure).orElse(observe));
+                            suspicion(o, failure),
+                            accountHint(o.smoke().get().title(failure.test())) + observe);
                 } else {
                     warnings.add(failure.sentence());
                 }
             }
+            alarms(node)
+                    .filter(alarm -> alarm.test().startsWith(SmokeReport.LOGGED_ERROR)
+                            && o.smoke()
+                                    .filter(smoke -> !smoke.hasNo(alarm.test()))
+                                    .isPresent())
+                    .forEach(alarm ->
+                            smokeFailure(node, alarm.test(), alarm.cause(), Optional.empty(), "see the product's log"));
             o.smoke().stream()
                     .flatMap(smoke -> smoke.failedChecks().stream())
                     .forEach(check -> add(
@@ -247,6 +258,42 @@ public final class ServiceDoctor {
             new ClusterSurvey(List.of(node), report.nodes())
                     .unsupportedInstallation()
                     .ifPresent(why -> add(node, RefusalCode.UNSUPPORTED_INSTALLATION, why, observe));
+        }
+
+        private Stream<SmokeAlarm> alarms(String node) {
+            return state.get().registry().smokeAlarms(cluster.name()).of(node);
+        }
+
+        /** Adds what the failure's alarm knows: when it began, and after which change. */
+        private void smokeFailure(
+                String node, String test, String sentence, Optional<String> conversion, String otherwise) {
+            Optional<SmokeAlarm> alarm =
+                    alarms(node).filter(a -> a.test().equals(test)).findFirst();
+            String advice = conversion
+                    .or(() ->
+                            alarm.flatMap(a -> new SmokeAlarmText(state.get(), cluster.name(), List.of(a)).suspicion()))
+                    .orElse(otherwise);
+            findings.add(new Doctor.Finding(
+                    "",
+                    cluster.name(),
+                    node,
+                    HoldCode.SMOKE_FAILED.name(),
+                    sentence,
+                    alarm.map(SmokeAlarm::since),
+                    alarm.map(SmokeAlarm::change).orElse(""),
+                    false,
+                    advice));
+        }
+
+        /** A product refuses a deleted account like any other, so Rota cannot tell that from a fault. */
+        private String accountHint(String title) {
+            return config.recipes()
+                    .find(cluster.recipe())
+                    .flatMap(recipe -> recipe.monitoring().testAccount())
+                    .filter(account -> account.test().equals(title))
+                    .map(account -> "if only the test account was deleted, run 'rota nodes test-account "
+                            + cluster.name() + "'. Otherwise ")
+                    .orElse("");
         }
 
         /** Points to the last upgrade, if the node has failed this test since then. */

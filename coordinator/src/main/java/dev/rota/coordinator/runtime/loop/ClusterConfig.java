@@ -172,6 +172,11 @@ public final class ClusterConfig {
         return featureLevel.getAsInt() >= FeatureLevel.KEPT_WRITES;
     }
 
+    /** Whether the journal can store the smoke tests that fail between rollouts. */
+    public boolean keepsSmokeAlarms() {
+        return featureLevel.getAsInt() >= FeatureLevel.KEPT_WRITES;
+    }
+
     /** Whether a second operator must approve the plans of a cluster. */
     public boolean requiresApproval(String cluster) {
         return checks(cluster).approval();

@@ -6,14 +6,16 @@ import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.explain.Awaited;
+import dev.rota.coordinator.explain.SmokeAlarmText;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Explains a problem on a node that may still be serving: pending compensations first, then drift, then modules.
+ * Explains a problem on a node that may still be serving: pending compensations first, then smoke tests, then drift, then modules.
  *
  * @param evidence at least one sentence
  */
@@ -30,6 +32,18 @@ record NodeWarnings(String code, String cause, List<String> evidence, List<Answe
                     "a rollout left changes on " + node + " that must be undone",
                     left,
                     List.of(answer("doctor", "list the leftovers and how to undo them", "rota doctor " + cluster))));
+        }
+        Optional<SmokeAlarmText> failing = s.registry()
+                .smokeAlarms(cluster)
+                .of(node)
+                .reduce((earlier, later) -> later)
+                .map(alarm -> new SmokeAlarmText(s, cluster, List.of(alarm)));
+        if (failing.isPresent()) {
+            return failing.map(text -> new NodeWarnings(
+                    HoldCode.SMOKE_FAILED.name(),
+                    node + " keeps failing a smoke test",
+                    List.of(text.sentence()),
+                    List.of(answer("doctor", "run the tests again", "rota doctor " + cluster))));
         }
         return Optional.ofNullable(s.clusterFacts().recorded().get(node))
                 .map(RecordedNode::drift)

@@ -12,6 +12,7 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.explain.Awaited;
+import dev.rota.coordinator.explain.SmokeAlarmText;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.RolloutHistory;
@@ -187,6 +188,8 @@ public final class StatusViews {
         if (b.getActiveRollout().isEmpty()) {
             Finalization.pending(state.get(), c.name()).ifPresent(r -> b.setFinalizePending(r.id()));
         }
+        SmokeAlarmText.of(state.get(), c.name())
+                .forEach(text -> new Alarm(HoldCode.SMOKE_FAILED.name(), text.sentence()).addTo(b));
         modules.alarms().forEach(alarm -> alarm.addTo(b));
         b.addAllHotFixes(HotFix.sentences(seen.values()));
         releases().withdrawn(c).forEach(sentence -> new Alarm(RefusalCode.RELEASE_WITHDRAWN.name(), sentence).addTo(b));

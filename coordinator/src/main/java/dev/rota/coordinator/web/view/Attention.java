@@ -1,5 +1,6 @@
 package dev.rota.coordinator.web.view;
 
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
 import dev.rota.coordinator.service.recovery.RemedyText;
 import dev.rota.wire.operator.v1.Cluster;
@@ -91,6 +92,17 @@ public record Attention(String tone, String title, String text, String href, Str
                             : "",
                     Links.cluster(name),
                     "rota nodes " + name));
+        }
+        // The diagnosis has the other alarms of an idle cluster.
+        for (int i = 0; i < c.getAlarmCodesCount(); i++) {
+            if (c.getAlarmCodes(i).equals(BaselineProblem.SMOKE_FAILED)) {
+                all.add(new Attention(
+                        "bad",
+                        name + " fails smoke tests",
+                        c.getAlarms(i),
+                        Links.recovery(name, ""),
+                        "rota doctor " + name));
+            }
         }
         if (c.hasRemedy()) {
             all.add(new Attention(

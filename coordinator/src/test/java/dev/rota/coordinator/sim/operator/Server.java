@@ -4,6 +4,7 @@ import dev.rota.contract.template.Values;
 import dev.rota.coordinator.domain.inventory.GroupId;
 import dev.rota.wire.agent.v1.Room;
 import dev.rota.wire.agent.v1.RunStep;
+import dev.rota.wire.agent.v1.SmokeResults;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -79,6 +80,12 @@ final class Server {
 
     /** Its smoke test runs out of time. */
     boolean slow;
+
+    /** How often its smoke tests have run. */
+    int smokeRuns;
+
+    /** Further results of its smoke tests. */
+    SmokeResults alsoReports = SmokeResults.getDefaultInstance();
 
     /** Its smoke test fails, whatever the rollouts do. */
     boolean failing;

@@ -35,6 +35,7 @@ record Services(
         Catalogue catalogue = c.newCatalogue(artifacts, ArtifactReplication.ALONE);
         PlanCreation operations = c.newOperations(artifacts, catalogue::notes, direct);
         c.startScripts(operations);
+        c.startRetests();
         OperatorApi api =
                 OperatorWiring.create(c, operations, catalogue, artifacts, direct, Duration.ofSeconds(5), "1");
         RequestGate gate = new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), direct);

@@ -122,7 +122,8 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
                     .addAllStopCauses(server.lagging.isEmpty() ? List.of() : List.of(server.lagging));
         }
         if (ask.getSmoke()) {
-            b.getSmokeBuilder().addTests("checkout");
+            server.smokeRuns++;
+            b.getSmokeBuilder().addTests("checkout").mergeFrom(server.alsoReports);
         }
         if (ask.getSmoke() && answers && server.slow) {
             b.getSmokeBuilder().putFailures("checkout/time limit", "no result in 10s");
