@@ -80,7 +80,7 @@ class MattermostAccountIT {
             assertThat(logIn(commands).exit()).isOne();
         }
         assertThat(scene.product().sql("SELECT pvalue FROM pluginkeyvaluestore WHERE pkey = 'attempts.own'"))
-                .startsWith("5");
+                .startsWith("6");
 
         Files.delete(fault);
         String ofEarlierProcess = Files.readString(refusals).strip() + " 1\n";

@@ -51,16 +51,22 @@ class NextcloudAccountIT {
     }
 
     @Test
-    void aWrongPasswordIsSentOnlyUntilLoginsSlowDown() throws IOException, InterruptedException {
+    void aWrongPasswordIsNotSentAgainAndAgain() throws IOException, InterruptedException {
         for (int i = 0; i < 8; i++) {
             Outcome outcome = smoke("Basic cm90YTp3cm9uZw==", FILE);
             assertThat(outcome.exit()).isEqualTo(1);
             assertThat(outcome.output())
-                    .contains(i < 5 ? "401" : "occ security:bruteforce:reset")
+                    .containsPattern("401|the login was refused")
                     .as("another item would be a new failure")
                     .doesNotContain("failed: ");
         }
-        assertThat(refusedPasswords).hasValue(5);
+        assertThat(refusedPasswords).hasValueBetween(1, 2);
+    }
+
+    @Test
+    void aPasswordIsSentOnlyUntilLoginsSlowDown() throws IOException, InterruptedException {
+        refusedPasswords.set(5);
+        assertThat(smoke(PASSWORD, FILE).output()).contains("occ security:bruteforce:reset");
         assertThat(smoke(TOKEN, FILE).exit()).isZero();
 
         refusedPasswords.set(4);

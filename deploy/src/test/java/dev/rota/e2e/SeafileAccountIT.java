@@ -12,6 +12,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,16 @@ class SeafileAccountIT {
                     "url", String.valueOf(scene.product().agentParameters("n1").get("url")), "test_token", token);
             commands.smoke("seafile", "libraries of the test account", parameters)
                     .orThrow("the test with a token");
+
+            Map<String, String> withPassword = new TreeMap<>(parameters);
+            withPassword.putAll(Map.of("test_user", address, "test_password", "stale"));
+            long sent = 0;
+            for (int i = 0; i < 6; i++) {
+                String said = commands.smoke("seafile", "libraries of the test account", withPassword)
+                        .output();
+                sent += said.contains("status 400") ? 1 : 0;
+            }
+            assertThat(sent).as("the fifth refusal can freeze the account").isBetween(1L, 2L);
 
             assertThat(scene.rota("nodes", "test-account", "files", "--remove").orThrow("removal"))
                     .contains("n1: removed", "n2: removed", "n3: it had no");

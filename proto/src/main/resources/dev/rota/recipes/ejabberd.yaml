@@ -169,7 +169,6 @@ environment:
   ROTA_WRITTEN_ERL: "${script.written-erl}"
   ROTA_CONFIGURATION_ERL: "${script.configuration-erl}"
   ROTA_LOG: "${log}"
-  ROTA_LOGIN_ERL: "${script.login-erl}"
   ROTA_PREFLIGHT_ERL: "${script.preflight-erl}"
   ROTA_INSTALLATION: "${script.installation}"
   ROTA_INSTALLER: "${script.installer}"
@@ -199,7 +198,13 @@ smoke:
   - title: login and message
     when: {test_account: .+}
     run: [sh, "${script.smoke}", login]
-    env: {ROTA_TEST_ACCOUNT: "${test_account}", ROTA_TEST_PASSWORD: "${test_password}"}
+    env:
+      ROTA_TEST_ACCOUNT: "${test_account}"
+      ROTA_TEST_PASSWORD: "${test_password}"
+      ROTA_CLIENT_ERL: "${script.client-erl}"
+      ROTA_LOGIN_ERL: "${script.login-erl}"
+      ROTA_AUTH_CODE_ERL: "${script.auth-code-erl}"
+      ROTA_LOGINS_LIB: "${script.logins-lib}"
 test_account:
   test: login and message
   create: {run: [sh, "${script.account}", "${script.account-erl}", create]}
@@ -627,6 +632,9 @@ scripts:
   smoke: {file: ejabberd/smoke.sh}
   smoke-erl: {file: ejabberd/smoke.erl}
   census-erl: {file: ejabberd/census.erl}
+  client-erl: {file: ejabberd/client.erl}
+  auth-code-erl: {file: ejabberd/auth-code.erl}
+  logins-lib: {file: lib/logins.sh}
   login-erl: {file: ejabberd/login.erl}
   account: {file: ejabberd/account.sh}
   account-erl: {file: ejabberd/account.erl}

@@ -154,7 +154,7 @@ smoke:
   - title: login of the test account
     when: {test_user: .+, test_password: .+}
     run: [sh, "${script.account}", login, "${state.dir}", "${url}"]
-    env: {ROTA_USER: "${test_user}", ROTA_PASSWORD: "${test_password}"}
+    env: {ROTA_USER: "${test_user}", ROTA_PASSWORD: "${test_password}", ROTA_LOGINS_LIB: "${script.logins-lib}"}
 test_account:
   test: login of the test account
   create: {run: [sh, "${script.account}", create, "${state.dir}"]}
@@ -647,6 +647,7 @@ scripts:
   rehearsal: {file: mattermost/rehearsal.sh}
   data-version: {file: mattermost/data-version.sh}
   census: {file: mattermost/census.sh}
+  logins-lib: {file: lib/logins.sh}
   census-lib: {file: lib/census.sh}
   database-lib: {file: lib/database.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}

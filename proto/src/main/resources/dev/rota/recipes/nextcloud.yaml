@@ -80,6 +80,7 @@ secrets:
 user: "${user}"
 compose: {images: '(^|/)nextcloud$', skip: "${skip}", restore_shared: "${restore_shared}"}
 environment:
+  ROTA_REFUSALS: "${state.dir}/refused-logins"
   ROTA_ROOT: "${root}"
   ROTA_CONFIG: "${config}"
   ROTA_RELEASES: "${releases}"
@@ -106,7 +107,11 @@ smoke:
   - title: storage of the test account
     when: {test_authorization: .+}
     run: [sh, "${script.account}", "${php}", "${script.probe}", "${url}", "${test_file}"]
-    env: {ROTA_AUTHORIZATION: "${test_authorization}", ROTA_TEST_USER: "${test_user}", ROTA_TEST_PASSWORD: "${test_password}"}
+    env:
+      ROTA_AUTHORIZATION: "${test_authorization}"
+      ROTA_TEST_USER: "${test_user}"
+      ROTA_TEST_PASSWORD: "${test_password}"
+      ROTA_LOGINS_LIB: "${script.logins-lib}"
 test_account:
   test: storage of the test account
   create: {run: [sh, "${script.occ}", "${php}", "${root}", "${script.test-account}", create, "${script.probe}", "${url}"]}
@@ -728,6 +733,7 @@ scripts:
   config: {file: nextcloud/config.php}
   data-version: {file: nextcloud/data-version.sh}
   census: {file: nextcloud/census.sh}
+  logins-lib: {file: lib/logins.sh}
   census-lib: {file: lib/census.sh}
   database-lib: {file: lib/database.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}

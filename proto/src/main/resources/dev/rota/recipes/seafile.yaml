@@ -136,6 +136,7 @@ members: none
 roles: [{name: frontend}, {name: backend}]
 compose: {images: '(^|/)seafile(-pro)?-mc$', skip: "${skip}", restore_shared: "${restore_shared}"}
 environment:
+  ROTA_REFUSALS: "${state.dir}/refused-logins"
   ROTA_DATABASE_SERVICE: "${database_service}"
   ROTA_RELEASES: "${releases}"
   ROTA_HOST: "${host}"
@@ -164,7 +165,7 @@ smoke:
   - title: libraries of the test account
     when: {url: .+, test_token: .+}
     run: [sh, "${script.account}", test, "${script.curl}", "${url}"]
-    env: {ROTA_TOKEN: "${test_token}", ROTA_USER: "${test_user}", ROTA_PASSWORD: "${test_password}"}
+    env: {ROTA_TOKEN: "${test_token}", ROTA_USER: "${test_user}", ROTA_PASSWORD: "${test_password}", ROTA_LOGINS_LIB: "${script.logins-lib}"}
 test_account:
   test: libraries of the test account
   when: {url: .+}
@@ -693,6 +694,7 @@ scripts:
   installation: {file: lib/installation.sh}
   rehearsal: {file: seafile/rehearsal.sh}
   census: {file: seafile/census.sh}
+  logins-lib: {file: lib/logins.sh}
   census-lib: {file: lib/census.sh}
   database-lib: {file: lib/database.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}

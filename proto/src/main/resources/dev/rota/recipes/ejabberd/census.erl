@@ -52,7 +52,17 @@ Table = fun(Shared, Name, Place, Rows) ->
         _ -> [["node, " || not Shared], ["volatile, " || lists:member(Name, Passing)], "versioned: table ", Name]
     end, Place, "=", Rows]
 end,
-Mnesia = [Table(true, atom_to_list(Name), "", integer_to_list(mnesia:table_info(Name, size)))
+%% The smoke tests add a few rows for a moment. In a table that has no others, their removal would look like a loss.
+Few = 200,
+Size = fun(Name) ->
+    case {lists:member(Name, [roster, archive_msg, archive_prefs, muc_room]), mnesia:table_info(Name, size)} of
+        {true, Total} when Total < Few ->
+            length([Row || Row <- mnesia:dirty_match_object(Name, mnesia:table_info(Name, wild_pattern)),
+                binary:match(term_to_binary(element(2, Row)), <<"rota-test-">>) =:= nomatch]);
+        {_, Total} -> Total
+    end
+end,
+Mnesia = [Table(true, atom_to_list(Name), "", integer_to_list(Size(Name)))
     || Name <- mnesia:system_info(local_tables) -- [schema], mnesia:table_info(Name, storage_type) =/= ram_copies,
         not lists:member(atom_to_list(Name), string:lexemes(Ignored, " ,"))],
 
@@ -72,13 +82,21 @@ Estimates = fun
         || [Name] <- Select(Host, "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%' AND sql NOT LIKE '%WITHOUT ROWID%'")];
     (_, _) -> []
 end,
+Tested = #{<<"rosterusers">> => "jid", <<"rostergroups">> => "jid", <<"archive">> => "username", <<"archive_prefs">> => "username", <<"muc_room">> => "name"},
+WithoutTests = fun
+    (Host, Name, Estimate) when is_map_key(Name, Tested) ->
+        [[Counted]] = Select(Host, ["SELECT count(*) FROM (SELECT 1 AS one FROM ", Name, " WHERE ", maps:get(Name, Tested),
+            " NOT LIKE 'rota-test-%' LIMIT ", integer_to_list(Few), ") AS few"]),
+        case binary_to_integer(Counted) of Few -> integer_to_list(max(Few, binary_to_integer(Estimate))); _ -> Counted end;
+    (_, _, Estimate) -> Estimate
+end,
 %% Each database is named after the first virtual host that uses it. A pool starts only with its first query, so the configuration decides.
 Address = fun(Host) ->
     [case ejabberd_config:get_option({Key, Host}) of Value when is_binary(Value) -> binary:replace(Value, <<"@HOST@">>, Host); Other -> Other end
         || Key <- [sql_type, sql_server, sql_port, sql_username, sql_database]]
 end,
 SqlHosts = lists:usort([Host || {Host, sql} <- Methods] ++ [Host || {Host, _, #{db_type := sql}} <- Modules]),
-Sql = [Table(Type =/= sqlite, binary_to_list(Name), [" in the database of ", Host], Rows)
+Sql = [Table(Type =/= sqlite, binary_to_list(Name), [" in the database of ", Host], WithoutTests(Host, Name, Rows))
     || {[Type | _], Host} <- lists:ukeysort(1, [{Address(Host), Host} || Host <- SqlHosts]), [Name, Rows] <- Estimates(Host, Type)],
 
 %% ejabberd does not start if a configured module fails, so one that is gone after an upgrade was dropped by the release.

@@ -1,155 +1,46 @@
-%% Logs in to this node with each password mechanism that it offers, and says those that fail. The first session receives a message
-%% through this node and through up to three others. Bound: Account, Password.
-Utf8 = fun(Text) -> unicode:characters_to_binary(Text, unicode, file:native_name_encoding()) end,
-{User, Host} = case catch jid:tolower(jid:decode(Utf8(Account))) of
-    {Local, Domain, <<>>} when Local =/= <<>> -> {Local, Domain};
-    _ -> Fail("the parameter test_account must have the form user@host", [])
+%% Does what users do on this node, and says each part that fails: logs in with each password mechanism, exchanges messages through this
+%% node and up to three others, and uses the modules that are on, as far as the access rules allow. Follows client.erl.
+%% Everything that it stores is removed again, and has "rota-test-" in its key, which the census leaves out.
+Began = erlang:monotonic_time(millisecond),
+Bare = [User, "@", Host],
+Me = jid:make(User, Host),
+%% An account that the operator has named may have data of its own, and several nodes may share it.
+Own = re:run(User, "^rota-test-.*-[0-9a-f]{8}$") =/= nomatch,
+On = fun(Module) -> gen_mod:is_loaded(Host, Module) end,
+Setting = fun(Module, Key, Default) -> try gen_mod:get_module_opt(Host, Module, Key) catch _:_ -> Default end end,
+Allows = fun(Rule) -> acl:match_rule(Host, Rule, Me) =:= allow end,
+Contains = fun(Xml, Part) -> binary:match(Xml, iolist_to_binary(Part)) =/= nomatch end,
+
+Body = fun(Tag) -> ["<body>smoke test ", 195, 169, " ", Nonce, " ", Tag, "</body>"] end,
+Message = fun(Type, To, Tag) ->
+    ["<message xmlns='jabber:client' type='", Type, "' id='", Tag, "' to='", To, "'>", Body(Tag),
+        case Type of "headline" -> "<no-store xmlns='urn:xmpp:hints'/>"; "chat" when not Own -> "<no-permanent-store xmlns='urn:xmpp:hints'/>"; _ -> "" end,
+        "</message>"]
 end,
-lists:member(Host, ejabberd_option:hosts()) orelse Fail("the test account's host ~ts is not served here", [Host]),
-Secret = Utf8(Password),
-%% A wrong password must not reach mod_fail2ban.
-ejabberd_auth:check_password(User, <<>>, Host, Secret) orelse Fail("the password of the test account ~ts is refused", [Account]),
-{Port, Ip, Options} = case lists:keysort(1, [{maps:get(use_proxy_protocol, Own, false), {Number, Address, Own}}
-        || {{Number, Address, tcp}, ejabberd_c2s, Own} <- ejabberd_option:listen(), is_integer(Number)]) of
-    [{_, Listener} | _] -> Listener;
-    [] -> Fail("there is no TCP client listener to log in to", [])
+%% A message that a node routes without a sender's session, so that it is archived only as a received one.
+Route = fun(Call, Xml) ->
+    Call(ejabberd_router, route, [Call(xmpp, set_from, [Call(xmpp, decode, [fxml_stream:parse_element(iolist_to_binary(Xml))]), Me])])
 end,
-%% A broken mechanism fails again and again. The ban then hits this address, and not that of a local proxy.
-Source = {127, 82, 79, 84},
-catch mod_fail2ban:unban(<<"127.82.79.84">>),
-Addresses = case lists:sum(tuple_to_list(Ip)) of 0 -> [{127, 0, 0, 1}, {0, 0, 0, 0, 0, 0, 0, 1}]; _ -> [Ip] end,
-Dial = fun Connect([]) -> Fail("cannot connect to port ~b", [Port]);
-    Connect([Next | Rest]) ->
-        case gen_tcp:connect(Next, Port, [binary, {active, false}, {nodelay, true} | [{ip, Source} || tuple_size(Next) =:= 4]], 2000) of
-            {ok, Opened} ->
-                [gen_tcp:send(Opened, ["PROXY TCP4 127.82.79.84 127.0.0.1 1024 ", integer_to_list(Port), "\r\n"])
-                    || maps:get(use_proxy_protocol, Options, false)],
-                Opened;
-            _ -> Connect(Rest)
-        end
+%% Returns once the session has handled all that was sent before.
+Settle = fun(Client, Address) ->
+    Tag = integer_to_list(erlang:unique_integer([positive])),
+    Send(Client, Message("headline", Address, Tag)),
+    Expect(Client, [Body(Tag)], "its own message")
 end,
-%% The connection does not leave the host.
-Encrypt = fun(Tcp) ->
-    case ssl:connect(Tcp, [{verify, verify_none}, {server_name_indication, binary_to_list(Host)}], 4000) of
-        {ok, Secured} -> {ssl, Secured};
-        {error, Why} -> Fail("the TLS handshake on port ~b fails: ~0P", [Port, Why, 8])
-    end
-end,
-Exchange = fun({Transport, Socket}, Request, Expected, What) ->
-    Transport:send(Socket, Request),
-    (fun Read(Received) ->
-        case {re:run(Received, Expected), re:run(Received, "<(failure|stream:error)[ >].*</(failure|stream:error)>", [dotall])} of
-            {{match, _}, _} -> Received;
-            {_, {match, _}} -> Fail("the test account did not get ~ts: ~s", [What, string:slice(binary_to_list(Received), 0, 200)]);
-            _ ->
-                case Transport:recv(Socket, 0, 3000) of
-                    {ok, More} -> Read(iolist_to_binary([Received, More]));
-                    {error, Why} -> Fail("the test account did not get ~ts (~0p) ~s", [What, Why, string:slice(binary_to_list(Received), 0, 200)])
-                end
-        end
-    end)(<<>>)
-end,
-Capture = fun(Text, Pattern) ->
-    case re:run(Text, Pattern, [global, dotall, {capture, [1], binary}]) of {match, Found} -> lists:append(Found); nomatch -> [] end
-end,
-Open = fun(Connection) ->
-    Exchange(Connection, ["<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='", Host,
-        "' from='", User, "@", Host, "'>"], "</stream:features>", "an XMPP stream")
-end,
-%% Calls Use with a connection that is ready to authenticate, and its features.
-Connected = fun(Use) ->
-    Tcp = Dial(Addresses),
+Item = fun(Title, Test) ->
     try
-        First = case maps:get(tls, Options, false) of true -> Encrypt(Tcp); false -> {gen_tcp, Tcp} end,
-        Offered = Open(First),
-        {{Transport, Socket} = Client, Features} = case re:run(Offered, "<starttls") of
-            nomatch -> {First, Offered};
-            _ -> Exchange(First, "<starttls xmlns='urn:ietf:params:xml:ns:xmpp-tls'/>", "<proceed[^>]*>", "TLS"), Tls = Encrypt(Tcp), {Tls, Open(Tls)}
-        end,
-        Result = Use(Client, Features),
-        Transport:send(Socket, "</stream:stream>"),
-        Transport:close(Socket),
-        Result
-    after gen_tcp:close(Tcp)
+        case get(failed) =:= true andalso erlang:monotonic_time(millisecond) - Began > 6000 of
+            true -> Say("failed: time limit: no time was left after the other failures", []), false;
+            false -> Test()
+        end
+    catch Class:Reason ->
+        put(failed, true),
+        Say("failed: ~s: ~ts", [Title, case {Class, Reason} of {throw, {rota, Why}} -> Why; _ -> io_lib:format("~0P", [Reason, 3]) end]),
+        false
     end
 end,
 
-%% A mechanism is its first message, and a function for the answer to each challenge.
-Hex = fun(Bytes) -> iolist_to_binary([io_lib:format("~2.16.0b", [Byte]) || <<Byte>> <= Bytes]) end,
-Nonce = Hex(crypto:strong_rand_bytes(12)),
-Scram = fun(Hash, Header, Binding) ->
-    Mac = fun(Key, Data) -> try crypto:mac(hmac, Hash, Key, Data) catch error:undef -> crypto:hmac(Hash, Key, Data) end end,
-    Bare = ["n=", string:replace(string:replace(User, "=", "=3D", all), ",", "=2C", all), ",r=", Nonce],
-    Prepared = stringprep:resourceprep(Secret),
-    {[Header, Bare], [fun(Challenge) ->
-        [Combined, Salt, Rounds] = [hd(Capture(Challenge, ["(?:^|,)", Key, "=([^,]*)"])) || Key <- ["r", "s", "i"]],
-        Salted = try crypto:pbkdf2_hmac(Hash, Prepared, base64:decode(Salt), binary_to_integer(Rounds), byte_size(crypto:hash(Hash, <<>>)))
-        catch error:_ ->
-            Start = Mac(Prepared, [base64:decode(Salt), <<1:32>>]),
-            element(2, lists:foldl(fun(_, {Last, Sum}) -> Next = Mac(Prepared, Last), {Next, crypto:exor(Sum, Next)} end,
-                {Start, Start}, lists:seq(2, binary_to_integer(Rounds))))
-        end,
-        ClientKey = Mac(Salted, "Client Key"),
-        Final = ["c=", base64:encode(iolist_to_binary([Header, Binding])), ",r=", Combined],
-        [Final, ",p=", base64:encode(crypto:exor(ClientKey, Mac(crypto:hash(Hash, ClientKey), [Bare, ",", Challenge, ",", Final])))]
-    end]}
-end,
-Digest = fun(Challenge) ->
-    [Theirs] = Capture(Challenge, "nonce=\"([^\"]*)"),
-    Md5 = fun(Parts) -> erlang:md5(lists:join(":", Parts)) end,
-    Uri = ["xmpp/", Host],
-    ["username=\"", User, "\",realm=\"", Host, "\",nonce=\"", Theirs, "\",cnonce=\"", Nonce, "\",nc=00000001,qop=auth,digest-uri=\"", Uri,
-        "\",charset=utf-8,response=",
-        Hex(Md5([Hex(Md5([Md5([User, Host, Secret]), Theirs, Nonce])), Theirs, "00000001", Nonce, "auth", Hex(Md5(["AUTHENTICATE", Uri]))]))]
-end,
-Hashes = #{<<"SCRAM-SHA-1">> => sha, <<"SCRAM-SHA-256">> => sha256, <<"SCRAM-SHA-512">> => sha512},
-%% The channel binding of RFC 5929 that needs only the certificate.
-EndPoint = fun({ssl, Socket}) ->
-    {ok, Der} = ssl:peercert(Socket),
-    Signed = catch public_key:pkix_sign_types(element(2, element(3, public_key:pkix_decode_cert(Der, plain)))),
-    crypto:hash(case Signed of {Strong, _} when Strong =:= sha384; Strong =:= sha512 -> Strong; _ -> sha256 end, Der)
-end,
-Steps = fun
-    (<<"PLAIN">>, _) -> {[0, User, 0, Secret], []};
-    (<<"DIGEST-MD5">>, _) -> {"", [Digest, fun(_) -> "" end]};
-    (Name, _) when is_map_key(Name, Hashes) -> Scram(maps:get(Name, Hashes), "n,,", "");
-    (Name, Client) -> Scram(maps:get(binary:replace(Name, <<"-PLUS">>, <<>>), Hashes), "p=tls-server-end-point,,", EndPoint(Client))
-end,
-Usable = fun(Name, Features) ->
-    lists:member(Name, [<<"PLAIN">>, <<"DIGEST-MD5">> | maps:keys(Hashes)]) orelse
-        (is_map_key(binary:replace(Name, <<"-PLUS">>, <<>>), Hashes) andalso re:run(Features, "tls-server-end-point") =/= nomatch)
-end,
-Encoded = fun(Data) -> base64:encode(iolist_to_binary(Data)) end,
-%% The profile is sasl, or sasl2 of XEP-0388.
-Authenticate = fun(Client, Profile, Name) ->
-    {Initial, Answers} = Steps(Name, Client),
-    {Namespace, Request} = case Profile of
-        sasl -> {"urn:ietf:params:xml:ns:xmpp-sasl", ["<auth xmlns='urn:ietf:params:xml:ns:xmpp-sasl' mechanism='", Name, "'>", Encoded(Initial), "</auth>"]};
-        sasl2 -> {"urn:xmpp:sasl:2", ["<authenticate xmlns='urn:xmpp:sasl:2' mechanism='", Name, "'>",
-            [["<initial-response>", Encoded(Initial), "</initial-response>"] || Initial =/= ""], "</authenticate>"]}
-    end,
-    (fun Continue(Sent, Left) ->
-        Received = Exchange(Client, Sent, "</challenge>|<success[^>]*/>|</success>", "its login accepted"),
-        case {Capture(Received, "<challenge[^>]*>([^<]*)"), Left} of
-            {[], _} -> ok;
-            {[Challenge], [Answer | Later]} -> Continue(["<response xmlns='", Namespace, "'>", Encoded(Answer(base64:decode(Challenge))), "</response>"], Later);
-            _ -> Fail("the server sends an unexpected challenge", [])
-        end
-    end)(Request, Answers)
-end,
-
-Resource = ["rota-", integer_to_list(rand:uniform(1000000000))],
-Message = fun(Id) ->
-    iolist_to_binary(["<message xmlns='jabber:client' type='headline' id='", Id, [["' ", Side, "='", User, "@", Host, "/", Resource] || Side <- ["from", "to"]],
-        "'><body>smoke test</body><no-store xmlns='urn:xmpp:hints'/></message>"])
-end,
-Delivered = fun(Id) -> ["<message(?=[^>]* type='headline')[^>]* id='", Id, "'"] end,
-Session = fun(Client) ->
-    Open(Client),
-    Exchange(Client, ["<iq type='set' id='bind'><bind xmlns='urn:ietf:params:xml:ns:xmpp-bind'><resource>", Resource, "</resource></bind></iq>"], "</jid>", "a session"),
-    %% What a client does first, so that the modules behind it log their errors.
-    Exchange(Client, "<iq type='get' id='roster'><query xmlns='jabber:iq:roster'/></iq><presence/>", "id='roster'", "an answer to its roster request"),
-    Exchange(Client, Message("own"), Delivered("own"), "its own message"),
+FromPeers = fun(Client, Address) ->
     {Before, After} = lists:splitwith(fun(Node) -> Node < node() end, lists:sort(mnesia:system_info(running_db_nodes) -- [node()])),
     [begin
         %% An error is logged on the node of the group leader, and must stay on the peer.
@@ -158,10 +49,152 @@ Session = fun(Client) ->
             [group_leader(Theirs, self()) || Theirs <- [rpc:call(Peer, erlang, whereis, [init], 2000)], is_pid(Theirs)],
             try rpc:call(Peer, Module, Function, Arguments, 2000) after group_leader(Leader, self()) end
         end,
-        Eventually(2000, fun() -> is_pid(Call(ejabberd_sm, get_session_pid, [User, Host, iolist_to_binary(Resource)])) end),
-        Call(ejabberd_router, route, [Call(xmpp, decode, [fxml_stream:parse_element(Message("peer"))])]),
-        Exchange(Client, "", Delivered("peer"), ["a message from ", atom_to_list(Peer)])
+        Eventually(2000, fun() -> is_pid(Call(ejabberd_sm, get_session_pid, tuple_to_list(jid:tolower(jid:decode(Address))))) end),
+        %% The peer may run a release with other records, so it makes them itself.
+        Xml = string:replace(iolist_to_binary(Message("headline", Address, "peer")), " to=", [" from='", Address, "' to="]),
+        Call(ejabberd_router, route, [Call(xmpp, decode, [fxml_stream:parse_element(iolist_to_binary(Xml))])]),
+        Expect(Client, [Body("peer")], ["a message from ", atom_to_list(Peer)])
     end || Peer <- lists:sublist(After ++ Before, 3), Serves(Peer)]
+end,
+
+Absent = fun() -> ejabberd_sm:get_user_present_resources(User, Host) =:= [] end,
+Offline = fun(Client, Address) ->
+    Route(fun erlang:apply/3, Message("chat", Bare, "first")),
+    Send(Client, Message("chat", Bare, "second")),
+    Settle(Client, Address),
+    Send(Client, "<presence/>"),
+    Contains(Expect(Client, [Nonce], "the messages that were sent while it was offline"), Body("first"))
+        orelse Fail("the first of two offline messages was lost, changed or overtaken", []),
+    Expect(Client, [Body("second")], "the second of two offline messages"),
+    true
+end,
+
+Roster = fun(Client) ->
+    Query = fun(Type, Content, What) -> Ask(Client, Type, "", ["<query xmlns='jabber:iq:roster'>", Content, "</query>"], What) end,
+    Contact = ["jid='rota-test-contact@", Host, "'"],
+    Listed = fun() -> Query("get", "", "its roster") end,
+    Listed(),
+    Allows(Setting(mod_roster, access, all)) andalso begin
+        try
+            Query("set", ["<item ", Contact, " name='", Nonce, "'><group>rota-test-group</group></item>"], "a contact added"),
+            Expect(Client, ["<iq", "type='set'", Contact, Nonce], "the roster push for a new contact"),
+            Added = Listed(),
+            lists:all(fun(Part) -> Contains(Added, Part) end, [Contact, Nonce, "rota-test-group"])
+                orelse Fail("the roster lacks a new contact, its name or its group", [])
+        after Query("set", ["<item ", Contact, " subscription='remove'/>"], "a contact removed")
+        end,
+        Contains(Listed(), Contact) andalso Fail("the roster still has a removed contact", [])
+    end
+end,
+
+Search = fun(Client, Archive) ->
+    Ask(Client, "set", Archive, "<query xmlns='urn:xmpp:mam:2'><set xmlns='http://jabber.org/protocol/rsm'><max>20</max><before/></set></query>",
+        "an answer from the archive")
+end,
+Archived = fun(Client, Tag, What) -> Expect(Client, ["<result", Body(Tag)], [What, " from the archive"]) end,
+SearchActivates = Setting(mod_mam, request_activates_archiving, false),
+%% Whether the account's messages are archived from now on.
+StartArchive = fun(Client) ->
+    Own andalso case {Setting(mod_mam, default, never), Allows(Setting(mod_mam, access_preferences, all))} of
+        {always, _} -> SearchActivates andalso is_binary(Search(Client, "")), true;
+        {_, true} -> is_binary(Ask(Client, "set", "", "<prefs xmlns='urn:xmpp:mam:2' default='always'/>", "its archive turned on"));
+        _ -> false
+    end
+end,
+Archive = fun(Client, Address, Expected) ->
+    Expected =/= [] andalso begin
+        Send(Client, Message("chat", Host, "sent")),
+        Route(fun erlang:apply/3, Message("chat", Address, "received")),
+        Settle(Client, Address)
+    end,
+    Search(Client, ""),
+    [Archived(Client, Tag, What) || {Tag, What} <- Expected]
+end,
+
+%% The name is the same in every run, which therefore destroys what an interrupted one has left. A room runs on the node that creates it.
+RoomName = iolist_to_binary(["rota-test-", Hex(binary:part(erlang:md5([atom_to_list(node()), Bare]), 0, 5))]),
+Service = case catch gen_mod:get_module_opt_hosts(Host, mod_muc) of [Main | _] -> Main; _ -> none end,
+%% Newer releases let each service have its own settings.
+RoomSetting = fun(Key, Default) ->
+    try gen_mod:get_module_option_append(Host, Service, mod_muc_opt, Key) catch _:_ -> Setting(mod_muc, Key, Default) end
+end,
+RoomDefaults = RoomSetting(default_room_options, []),
+RoomDefault = fun(Key) -> proplists:get_value(Key, RoomDefaults) =:= true end,
+MayCreateRoom = fun() ->
+    On(mod_muc) andalso Allows(RoomSetting(access, all)) andalso Allows(RoomSetting(access_create, all))
+        andalso byte_size(RoomName) =< RoomSetting(max_room_id, infinity)
+        andalso re:run(RoomName, RoomSetting(regexp_room_id, <<>>)) =/= nomatch
+        %% Its log files would stay.
+        andalso not (On(mod_muc_log) andalso RoomDefault(logging))
+end,
+Room = fun(Client, Other) ->
+    Address = [RoomName, "@", Service],
+    Join = fun(Session, Nick) ->
+        Send(Session, ["<presence to='", Address, "/", Nick, Nonce, "'><x xmlns='http://jabber.org/protocol/muc'><password>",
+            fxml:crypt(proplists:get_value(password, RoomDefaults, <<>>)), "</password></x></presence>"]),
+        Expect(Session, ["<presence", ["from='", Address, "/", Nick, Nonce, "'"]], "into a room")
+    end,
+    try
+        Join(Client, "a"),
+        Other =:= Client orelse Join(Other, "b"),
+        Send(Client, Message("groupchat", Address, "room")),
+        [Expect(Session, [Body("room")], "a message in a room") || Session <- lists:usort([Client, Other])],
+        On(mod_mam) andalso RoomDefault(mam) andalso begin Search(Client, Address), Archived(Client, "room", "a room's message") end
+    after
+        Destroyed = catch Ask(Client, "set", Address, "<query xmlns='http://jabber.org/protocol/muc#owner'><destroy/></query>", "its room destroyed"),
+        put(destroyed, Destroyed),
+        %% Only an owner can destroy a room, so the archive is not that of a user's room.
+        is_binary(Destroyed) andalso On(mod_mam) andalso (catch mod_mam:remove_room(Host, RoomName, Service))
+    end,
+    is_binary(get(destroyed)) orelse throw(get(destroyed))
+end,
+
+%% What clients ask for after a login. None of it stores anything.
+Requests = [
+    {mod_blocking, "get", "", "<blocklist xmlns='urn:xmpp:blocking'/>"},
+    {mod_disco, "get", Host, "<query xmlns='http://jabber.org/protocol/disco#info'/>"},
+    {mod_ping, "get", Host, "<ping xmlns='urn:xmpp:ping'/>"},
+    {mod_private, "get", "", "<query xmlns='jabber:iq:private'><storage xmlns='storage:bookmarks'/></query>"},
+    {mod_vcard, "get", "", "<vCard xmlns='vcard-temp'/>"}],
+
+%% With a second session, or the same one if the account may have only one.
+Together = fun(Client, Address, Other, OtherAddress, WasOffline) ->
+    Other =:= Client orelse Item("presence", fun() ->
+        Send(Other, "<presence/>"),
+        Expect(Client, ["<presence", ["from='", OtherAddress, "'"]], "the presence of its second session"),
+        Settle(Other, OtherAddress),
+        WasOffline andalso Stanza(Other, [Body("first")], 0) =/= none andalso Fail("an offline message was delivered again", [])
+    end),
+    Item("chat", fun() -> Send(Client, Message("chat", OtherAddress, "chat")), Expect(Other, [Body("chat")], "a chat message") end),
+    MayCreateRoom() andalso Item("room", fun() -> Room(Client, Other) end)
+end,
+Use = fun(Mechanism, Client, Address) ->
+    Settle(Client, Address),
+    FromPeers(Client, Address),
+    Archives = On(mod_mam) andalso Item("archive", fun() -> StartArchive(Client) end),
+    %% Another client of the account would get the messages at once.
+    TestsOffline = On(mod_offline) andalso Eventually(300, Absent),
+    WasOffline = TestsOffline andalso Item("offline messages", fun() -> Offline(Client, Address) end),
+    WasOffline orelse Send(Client, "<presence/>"),
+    On(mod_roster) andalso Item("roster", fun() -> Roster(Client) end),
+    case ejabberd_shaper:match(Host, max_user_sessions, Me) of
+        1 -> Together(Client, Address, Client, Address, WasOffline);
+        _ -> InSession(Mechanism, fun(Other, OtherAddress) -> Together(Client, Address, Other, OtherAddress, WasOffline) end)
+    end,
+    Expected = [{"sent", "a sent message"}, {"received", "a received message"} | [{"first", "an offline message"} || WasOffline]],
+    On(mod_mam) andalso (Own orelse not SearchActivates) andalso Item("archive", fun() -> Archive(Client, Address, [Each || Archives, Each <- Expected]) end),
+    [Item(Module, fun() -> Ask(Client, Type, To, Payload, "an answer") end) || {Module, Type, To, Payload} <- Requests, On(Module)]
+end,
+%% Also removes what a crash of the node, or a faulty module, has left.
+Purge = fun() -> [catch Module:remove_user(User, Host) || Own, Module <- [mod_offline, mod_mam], On(Module)] end,
+%% Two runs with one account would take each other's offline messages. The lock ends with its process.
+Alone = fun(Test) ->
+    Lock = {{rota_smoke_test, User, Host}, self()},
+    Nodes = [node() | [Node || not Own, Node <- mnesia:system_info(running_db_nodes), Node =/= node()]],
+    case Eventually(6000, fun() -> global:set_lock(Lock, Nodes, 0) end) of
+        true -> try Purge(), Test() after Purge(), global:del_lock(Lock, Nodes) end;
+        false -> Say("failed: time limit: other tests are using the account", [])
+    end
 end,
 
 Mechanisms = Connected(fun(_, Features) ->
@@ -176,10 +209,10 @@ Results = [receive {'DOWN', Monitor, _, _, Result} -> {Mechanism, Result} end ||
 Title = fun({sasl, Name}) -> Name; ({sasl2, Name}) -> [Name, " over SASL2"] end,
 try
     case {[Name || {{sasl, Name}, passed} <- Results], Results} of
-        {[Working | _], _} -> Connected(fun(Client, _) -> Authenticate(Client, sasl, Working), Session(Client) end);
+        {[Working | _], _} -> Alone(fun() -> InSession(Working, fun(Client, Address) -> Use(Working, Client, Address) end) end);
         {[], []} -> Fail("port ~b offers no mechanism for a password", [Port]);
         {[], [{Mechanism, {failed, Why}} | _]} -> Fail("no login works; with ~s, ~ts", [Title(Mechanism), Why])
     end,
     [Say("failed: ~s: ~ts", [Title(Mechanism), Why]) || {Mechanism, {failed, Why}} <- Results]
-after FlushLog()
+after Unban(), FlushLog()
 end.

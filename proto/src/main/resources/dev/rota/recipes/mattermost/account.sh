@@ -87,33 +87,22 @@ create() {
   printf '%s\n' "test_user=$login" "test_password=$ROTA_ACCOUNT_PASSWORD"
 }
 
-# MaximumLoginAttempts refusals in a row lock an account, and the lock would outlast the rollback of a release that refuses everyone.
-# So one server process gets half of them, with growing pauses. Each later process gets one, and the last is never used.
-spare_the_account() {
-  count=0
-  [ -e "$refusals" ] && read -r refused before at process <"$refusals" && [ "$refused" = "$credentials" ] || return 0
-  count=$before
-  inspect_server
-  allowed=$(setting ServiceSettings MaximumLoginAttempts) || exit 1
-  : "${allowed:=10}"
-  if [ "$count" -ge $((allowed - 1)) ] || { [ "$process" = "$pid" ] && [ "$count" -ge $((allowed / 2)) ]; }; then
-    fail "the login was refused $count times, and more attempts could lock the account; once it works, run 'rota nodes test-account' or delete $refusals"
-  fi
-  pause=$((5 << 2 * (count < 5 ? count - 1 : 4)))
-  [ "$process" != "$pid" ] || [ $(($(date +%s) - at)) -ge "$pause" ] ||
-    fail "the login was refused; so that the account is not locked, it is repeated only after $pause s"
-}
+server_code() { server_pid; }
 
 log_in() {
   transport=over_http
-  credentials=$(printf '%s\n' "$ROTA_USER" "$ROTA_PASSWORD" | sha256sum | cut -c 1-8)
-  spare_the_account
-  request POST "$url/api/v4/users/login" "{\"login_id\": $(quoted "$ROTA_USER"), \"password\": $(quoted "$ROTA_PASSWORD")}"
-  if [ "$status" = 401 ]; then
-    mkdir -p "${refusals%/*}" && (umask 077 && echo "$credentials $((count + 1)) $(date +%s) $(server_pid)" >"$refusals")
+  # shellcheck source=../lib/logins.sh
+  . "$ROTA_LOGINS_LIB"
+  if [ -e "$refusals" ]; then
+    inspect_server
+    allowed=$(setting ServiceSettings MaximumLoginAttempts) || exit 1
+    : "${allowed:=10}"
   fi
+  may_log_in "$ROTA_USER" "$ROTA_PASSWORD" || fail "$spared"
+  request POST "$url/api/v4/users/login" "{\"login_id\": $(quoted "$ROTA_USER"), \"password\": $(quoted "$ROTA_PASSWORD")}"
+  [ "$status" != 401 ] || login_refused
   [ "$status" = 200 ] || fail "the login was refused: $(refusal)"
-  rm -f "$refusals"
+  login_accepted
   session=$(header Token)
   [ -n "$session" ] || fail "the login returned no session"
   request GET "$url/api/v4/users/me/teams"

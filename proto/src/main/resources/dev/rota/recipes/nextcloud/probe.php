@@ -51,7 +51,7 @@ function request(array $server, array $page, $seconds, array $form = [])
         'http' => [
             'header' => array_merge($headers, $authorization ? ["Authorization: $authorization"] : []),
             'user_agent' => 'Rota', 'protocol_version' => 1.1, 'follow_location' => 0, 'ignore_errors' => true, 'timeout' => $seconds,
-            'method' => $form ? 'POST' : ($upload ? 'PUT' : 'GET'), 'content' => $form['body'] ?? (string) $upload,
+            'method' => isset($form['body']) ? 'POST' : ($upload ? 'PUT' : 'GET'), 'content' => $form['body'] ?? (string) $upload,
         ],
         'socket' => getenv('ROTA_SOURCE') ? ['bindto' => getenv('ROTA_SOURCE') . ':0'] : [],
         'ssl' => ['peer_name' => $page['host'], 'verify_peer' => $verify, 'verify_peer_name' => $verify],
@@ -65,19 +65,34 @@ function request(array $server, array $page, $seconds, array $form = [])
     return [(int) explode(' ', $headers[0])[1], implode("\n", $headers), stream_get_contents($stream, 4 << 20), $server];
 }
 
+/** The header that returns the cookies of these answers. */
+function cookies($headers)
+{
+    preg_match_all('/^Set-Cookie:\s*([^=]+)=([^;\r\n]*)/mi', $headers, $set);
+    $cookies = array_combine($set[1], $set[2]);
+    return 'Cookie: ' . implode('; ', array_map(function ($name, $value) { return "$name=$value"; }, array_keys($cookies), $cookies));
+}
+
+/** Nextcloud would keep the session's token for up to 15 days. A login changes the token against forged requests. */
+function log_out(array $server, array $page, $seconds, $cookies)
+{
+    $sibling = function ($name) use ($page) { return ['path' => preg_replace('/login$/', $name, $page['path'])] + $page; };
+    $answer = request($server, $sibling('csrftoken'), $seconds, ['headers' => [$cookies]]);
+    $token = json_decode($answer[2] ?? '', true)['token'] ?? '';
+    $token && request($server, $sibling('logout'), $seconds, ['headers' => [$cookies, "requesttoken: $token"]]);
+}
+
 /** Submits the login form of an answer. Nextcloud returns to the form if it refuses the password. */
 function log_in(array $answer, array $page, $seconds)
 {
     list(, $headers, $body, $server) = $answer;
     preg_match('/data-requesttoken="([^"]*)"/', $body, $token) || result('blocked', 'has no login form');
-    preg_match_all('/^Set-Cookie:\s*([^=]+)=([^;\r\n]*)/mi', $headers, $set);
-    $cookies = array_combine($set[1], $set[2]);
     list($user, $password) = explode(':', getenv('ROTA_FORM'), 2);
     $next = request($server, $page, $seconds, [
         'headers' => [
             'Content-Type: application/x-www-form-urlencoded',
             "Origin: {$page['scheme']}://" . authority($page),
-            'Cookie: ' . implode('; ', array_map(function ($name, $value) { return "$name=$value"; }, array_keys($cookies), $cookies)),
+            cookies($headers),
         ],
         'body' => http_build_query(['user' => $user, 'password' => $password, 'requesttoken' => html_entity_decode($token[1])]),
     ]);
@@ -85,6 +100,7 @@ function log_in(array $answer, array $page, $seconds)
     preg_match('/^Location:\s*([^?\s]+)/mi', $next[1], $location)
         || result('broken', "answers the form with $next[0]" . ($next[0] === 500 ? logged_error() : ''));
     same_page(parse_url($location[1]) ?: [], $page) && result('broken', 'refuses the password');
+    log_out($server, $page, min($seconds, 2), cookies("$headers\n$next[1]"));
     exit(0);
 }
 

@@ -25,4 +25,5 @@ token=$(answer '[A-Za-z0-9]{25,}' occ user:add-app-password --password-from-env 
 # An installation may forbid uploads to such an account. The login is then tested without a file.
 ROTA_AUTHORIZATION="Bearer $token" ROTA_UPLOAD='Rota downloads this file to test the storage.' \
   "$php" -d allow_url_fopen=1 "$probe" "$url" 15 "remote.php/webdav/$file" >/dev/null || file=''
+rm -f "$ROTA_REFUSALS"
 printf '%s\n' "test_authorization=Bearer $token" "test_user=$ROTA_ACCOUNT" "test_password=$ROTA_ACCOUNT_PASSWORD" "test_file=$file"

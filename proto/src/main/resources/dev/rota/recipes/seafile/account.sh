@@ -23,6 +23,22 @@ log_in() {
   [ "$status" = 200 ] && [ -n "$token" ]
 }
 
+server_code() { (request /api2/server-info/ '' && printf '%s\n' "$body" | sed -n 's/.*"version": *"\([0-9.]*\)".*/\1/p'); }
+
+# With FREEZE_USER_ON_LOGIN_FAILED, the fifth refusal in 15 minutes deactivates an account. The directory of another account may forget none.
+test_password() {
+  # shellcheck source=../lib/logins.sh
+  . "$ROTA_LOGINS_LIB"
+  refusals=$ROTA_REFUSALS
+  case $ROTA_USER in rota-test-*@example.invalid) forgotten=1200 ;; esac
+  may_log_in "$ROTA_USER" "$ROTA_PASSWORD" || fail "$spared"
+  if ! log_in "$ROTA_USER" "$ROTA_PASSWORD"; then
+    [ "$status" != 400 ] || login_refused
+    fail "the login was refused with status $status"
+  fi
+  login_accepted
+}
+
 # Sets result. seahub.sh hides the program's exit code.
 change() {
   if [ -n "${ROTA_COMPOSE_SERVICE:-}" ]; then
@@ -45,6 +61,7 @@ case $command in
       change remove
       fail "Seahub refuses the login of $address with status $status; if it allows only single sign-on, set the parameter test_token to an account's token"
     fi
+    rm -f "$ROTA_REFUSALS"
     printf '%s\n' "test_token=$token" "test_user=$address" "test_password=$ROTA_ACCOUNT_PASSWORD"
     ;;
   remove)
@@ -53,7 +70,7 @@ case $command in
     ;;
   test)
     token=$ROTA_TOKEN
-    [ -z "$ROTA_USER" ] || [ -z "$ROTA_PASSWORD" ] || log_in "$ROTA_USER" "$ROTA_PASSWORD" || fail "the login was refused with status $status"
+    [ -z "$ROTA_USER" ] || [ -z "$ROTA_PASSWORD" ] || test_password
     request /api2/repos/ "$(option header "Authorization: Token $token")"
     case $status:$body in 200:\[*) ;; *) fail "the libraries are not listed: status $status" ;; esac
     ;;
