@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
             ConfigurationCommand.class,
             TryCommand.class,
             RehearseCommand.class,
-            RestoreSetupCommand.class
+            RestoreSetupCommand.class,
+            RemoveAccountCommand.class
         },
         mixinStandardHelpOptions = true,
         versionProvider = RotaAgent.Version.class)

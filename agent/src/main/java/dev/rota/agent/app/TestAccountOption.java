@@ -27,7 +27,7 @@ final class TestAccountOption {
             names = "--test-account",
             negatable = true,
             description =
-                    "Create an unprivileged account in the product, with which Rota tests logins. Default: ask on a terminal; otherwise do not.")
+                    "Create an unprivileged account in the product, with which Rota tests logins. Default: ask on a terminal; otherwise create it.")
     private @Nullable Boolean wanted;
 
     static boolean hasTerminal() throws IOException {
@@ -36,7 +36,7 @@ final class TestAccountOption {
 
     /** Decides as without a terminal. */
     void neverAsk() {
-        wanted = Boolean.TRUE.equals(wanted);
+        wanted = !Boolean.FALSE.equals(wanted);
     }
 
     /** A failure is only reported, because the node has joined. */
@@ -51,8 +51,8 @@ final class TestAccountOption {
             return;
         }
         if (wanted == null) {
-            wanted = hasTerminal()
-                    && ask(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), out);
+            wanted = !hasTerminal()
+                    || ask(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), out);
         }
         String later = "'rota nodes test-account " + cluster + "'";
         if (!wanted) {

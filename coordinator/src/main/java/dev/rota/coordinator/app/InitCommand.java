@@ -52,7 +52,7 @@ final class InitCommand implements Callable<Integer> {
             negatable = true,
             description =
                     "With --local: create an unprivileged account in each product that allows it, with which Rota tests logins."
-                            + " Default: ask on a terminal; otherwise do not.")
+                            + " Default: ask on a terminal; otherwise create them.")
     private @Nullable Boolean testAccount;
 
     @Option(

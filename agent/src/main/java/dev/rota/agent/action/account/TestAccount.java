@@ -128,6 +128,12 @@ public final class TestAccount {
         return Optional.of(account).filter(any -> existed);
     }
 
+    /** Removes this node's account from the product, and has the next smoke test create it again. */
+    public void removeUntilNeeded(String name) throws ActionFailure, IOException, InterruptedException {
+        mayBeLost(contexts.get().places());
+        var unused = remove(name, false);
+    }
+
     /** Call it before a restore. A backup that is older than the account does not contain it. */
     public static void beforeRestore(DataLayout places, Path backup) throws IOException {
         if (!Files.exists(places.testAccount())) {

@@ -127,6 +127,17 @@ class TestAccountTest {
     }
 
     @Test
+    void anAccountThatWasRemovedWithThePackageReturnsWithTheAgent()
+            throws ActionFailure, IOException, InterruptedException {
+        account.create("mine");
+        account.removeUntilNeeded("mine");
+        assertThat(accounts.resolve("mine")).doesNotExist();
+
+        account.renewAfterRestore();
+        assertThat(accounts.resolve("mine")).exists();
+    }
+
+    @Test
     void aConfiguredAccountMakesItNeedless() {
         assertThat(TestAccount.isWanted(contexts.recipe(), Map.of())).isTrue();
         assertThat(TestAccount.isWanted(contexts.recipe(), Map.of("account", "ada")))
