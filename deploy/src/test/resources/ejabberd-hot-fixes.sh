@@ -13,6 +13,12 @@ patched() (
     ! cmp -s original "$1.erl" && erlc +debug_info -W0 "$1.erl"
 )
 
+# refusing_after SECONDS: an ejabberd_auth that refuses every password from that long after its first check.
+refusing_after() {
+    patched ejabberd_auth "s/^check_password_with_authmodule\(User, AuthzId, Server, Password, Digest, DigestGen\) ->/& \
+        Now = erlang:monotonic_time(second), First = persistent_term:get(first, Now), persistent_term:put(first, First), Now < First + $1 andalso/"
+}
+
 # session HOST PASSWORD: logs in as ada, and sends presence and a message.
 session() {
     local stream="<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='localhost'>" part

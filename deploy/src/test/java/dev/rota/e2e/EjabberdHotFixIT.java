@@ -61,7 +61,8 @@ class EjabberdHotFixIT {
         for (String node : NODES) {
             sh(node, "dpkg --install " + shared);
             String join = sh("c1", "rota tokens create --cluster chat 2>/dev/null");
-            assertThat(hosts.sh(node, "echo | script -qec \"$1\" /dev/null", join))
+            String onTerminal = "echo | script -qec \"$1\" /dev/null";
+            assertThat(hosts.sh(node, node.equals("n1") ? onTerminal : "eval \"$1\" </dev/null", join))
                     .contains("rota-test-" + node);
             sh(node, "systemd-run --quiet bash -c '" + FIXTURE + "users'");
         }
@@ -83,6 +84,20 @@ class EjabberdHotFixIT {
                 "n1",
                 "patched ejabberd_auth 's/authmodule\\(User, AuthzId, Server, Password, <</authmodule(User, AuthzId, Password, Server, <</'");
         assertUndoneOnFirstNode("ejabberd_auth", "login and message");
+    }
+
+    @Test
+    @Order(1)
+    void aModuleThatDropsOfflineMessagesIsUndoneOnTheFirstNode() throws IOException, InterruptedException {
+        sh("n1", "patched mod_offline 's/^store_offline_msg\\(/store_offline_msg(_) -> ok;\\n&/'");
+        assertUndoneOnFirstNode("mod_offline", "login and message/offline messages");
+    }
+
+    @Test
+    @Order(1)
+    void aModuleThatRefusesLoginsAfterAMinuteIsUndoneOnTheFirstNode() throws IOException, InterruptedException {
+        sh("n1", "refusing_after 60");
+        assertUndoneOnFirstNode("ejabberd_auth", "the password of the test account");
     }
 
     @Test
@@ -145,9 +160,9 @@ class EjabberdHotFixIT {
                 .contains("option access_admin; with a restart");
 
         sh("n1", "patched mod_ping 's/Ping query is incorrect/Bad ping/'");
-        run("reload chat --from /shared/fix/mod_ping.beam --nodes n1 --apply", Scene.DONE);
+        run("reload chat --from /shared/fix/mod_ping.beam --nodes n1 --apply --stable 0s", Scene.DONE);
         assertThat(run("doctor", Scene.HELD)).contains("MODULES_DIFFER", "mod_ping on n1");
-        run("reload chat --from /shared/fix/mod_ping.beam --apply", Scene.DONE);
+        run("reload chat --from /shared/fix/mod_ping.beam --apply --stable 20s", Scene.DONE);
         assertThat(run("status", Scene.DONE)).contains("mod_ping on n1, n2, n3").doesNotContain("MODULES_DIFFER");
     }
 
@@ -191,9 +206,19 @@ class EjabberdHotFixIT {
                 .doesNotContain("rota-test-n3");
     }
 
+    @Test
+    @Order(7)
+    void thePurgeOfThePackageRemovesTheAccount() throws IOException, InterruptedException {
+        assertThat(sh("n2", "dpkg --purge rota")).contains("Removed the test account rota-test-n2");
+        assertThat(sh("n1", "ejabberdctl registered_users localhost"))
+                .contains("rota-test-n1")
+                .doesNotContain("rota-test-n2");
+    }
+
     private void assertUndoneOnFirstNode(String module, String cause) throws IOException, InterruptedException {
         assertThat(run("reload chat --from /shared/fix/" + module + ".beam --apply", FAILED))
                 .contains("after the turn of n1", cause);
+        assertThat(run("why chat", Scene.DONE)).contains("no smoke test newly fails on n1 after the rollback");
         JsonObject rollout = Json.parse(sh("c1", "rota rollouts show chat --output json"));
         assertThat(Json.text(rollout, "state")).isEqualTo("rolled-back");
         assertThat(run("doctor", Scene.DONE)).contains("No problems found");

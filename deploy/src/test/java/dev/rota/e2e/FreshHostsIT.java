@@ -103,7 +103,7 @@ class FreshHostsIT {
                 REPOSITORY.resolve("deploy/src/test/resources/ejabberd-hot-fixes.sh"),
                 hosts.shared().resolve("fixes.sh"));
         hosts.sh("n1", ". /shared/fixes.sh; patched mod_ping 's/Ping query is incorrect/Bad ping/'");
-        hosts.sh("c1", "cd /shared/fix; " + readme("rota reload"));
+        hosts.sh("c1", "cd /shared/fix; " + readme("rota reload") + " --stable 0s");
         assertThat(hosts.sh("c1", "rota status")).contains("mod_ping on n1, n2, n3");
     }
 

@@ -153,6 +153,7 @@ class GuidesIT {
     private void reload() throws IOException, InterruptedException {
         guide.open("reload.md");
         SampleModules.write(directory.resolve("modules"), "Greeter", "hullo", "hello");
+        guide.set("rota reload shop", "rota reload shop --stable 0s");
         guide.example("rota reload shop --from modules", 0);
 
         guide.set("shop-7", reloadOneNode("howdy"));
@@ -170,7 +171,8 @@ class GuidesIT {
     private String reloadOneNode(String greeting) throws IOException, InterruptedException {
         SampleModules.write(directory.resolve(greeting), "Greeter", "hullo", greeting);
         return TranscriptsIT.find(
-                "rollout (shop-\\d+)", guide.run(0, "rota reload shop --nodes n1 --apply --from " + greeting));
+                "rollout (shop-\\d+)",
+                guide.run(0, "rota reload shop --nodes n1 --stable 0s --apply --from " + greeting));
     }
 
     private void console() throws IOException, InterruptedException {

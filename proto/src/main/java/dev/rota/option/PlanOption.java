@@ -139,7 +139,7 @@ public enum PlanOption {
     STABLE(
             time("gate_stable_ms"),
             onClusters().inherited(),
-            "Health gate: how long a node must stay healthy. Default: from the recipe."),
+            "Health gate: how long a node must stay healthy; in a reload, only the first node. Default: from the recipe."),
     GATE_RETRY(
             time("gate_retry_ms"),
             onClusters().inherited(),

@@ -12,6 +12,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.coordinator.rollout.turn.ClientAccess;
+import dev.rota.coordinator.rollout.turn.TestsAfterUndo;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -91,10 +92,17 @@ public final class RolloutDescriptions {
 
     /** A sentence suffix for a rollout that has rolled its turns back. No smoke gate follows that, so that none can stop it halfway. */
     static String untested(RolloutState r) {
-        return r.plan().monitoringPolicy().runsSmokeTests()
-                ? "; no smoke test ran after the rollback: run 'rota doctor "
-                        + r.plan().cluster() + "'"
-                : "";
+        if (!r.plan().monitoringPolicy().runsSmokeTests()) {
+            return "";
+        }
+        if (TestsAfterUndo.passed(r)) {
+            return "; no smoke test newly fails on "
+                    + NameLists.text(r.rollbacks().keySet()) + " after the rollback";
+        }
+        return TestsAfterUndo.failure(r)
+                        .map(failure -> "; after the rollback, " + failure + "; ")
+                        .orElse("; no smoke test ran after the rollback: ")
+                + "run 'rota doctor " + r.plan().cluster() + "'";
     }
 
     /** A sentence suffix with the writes that the restores of a rollout's own rollback have taken out of service. */

@@ -78,17 +78,20 @@ public final class RemainingTime {
         return unknown ? Optional.empty() : Optional.of(total);
     }
 
-    /** Of the current batch's metric gates. */
+    /** Of the current batch's metric gates, and of a canary's watch once that has begun. */
     private Duration observationLeft() {
         Optional<NodeState> holder = TurnGates.pending(rollout).map(rollout::node);
         if (holder.isPresent()
                 && holder.get() instanceof NodeState.Gating g
                 && GateStrategy.of(g.purpose()).progress(rollout, g).isPresent()) {
-            Duration left = Duration.between(
-                    now,
-                    GateStrategy.of(g.purpose())
-                            .notBefore(rollout, TurnGates.pending(rollout).orElseThrow(), g));
-            return left.isNegative() ? Duration.ZERO : left;
+            GateStrategy gate = GateStrategy.of(g.purpose());
+            String node = TurnGates.pending(rollout).orElseThrow();
+            Duration left =
+                    Duration.between(now, gate.notBefore(rollout, node, g).plus(gate.stable(rollout, node, g)));
+            Duration later = g.purpose() == GatePurpose.SMOKE
+                    ? TurnGates.checkpoint(rollout).observation()
+                    : Duration.ZERO;
+            return left.isNegative() ? later : left.plus(later);
         }
         return holder.isPresent() ? TurnGates.checkpoint(rollout).observation() : Duration.ZERO;
     }

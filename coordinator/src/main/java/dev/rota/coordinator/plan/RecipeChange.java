@@ -3,7 +3,6 @@ package dev.rota.coordinator.plan;
 import dev.rota.contract.action.PhaseSpec;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.recipe.GateSettings;
-import dev.rota.contract.recipe.ModuleSpec;
 import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.inventory.NodeGroup;
 import dev.rota.coordinator.domain.plan.Operation;
@@ -90,7 +89,7 @@ public final class RecipeChange {
                 .toList();
         GateSettings gate = recipe.modules()
                 .filter(m -> plan.reload().isPresent())
-                .map(ModuleSpec::gate)
+                .map(m -> m.gate(plan.operation().recovers()))
                 .orElse(plan.operation().gate(recipe));
         Safeguards safeguards = Safeguards.of(
                 plan.safeguards().quorum() ? recipe.withQuorum() : recipe,

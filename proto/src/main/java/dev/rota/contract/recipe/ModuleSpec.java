@@ -19,9 +19,14 @@ import java.util.Optional;
  */
 public record ModuleSpec(
         String noun, Query list, GateSettings gate, Map<Phase, PhaseSpec> phases, Map<Phase, PhaseSpec> rollback) {
-    /** The default gate. It is short because {@code verify} proves the reload, and a fix should reach all nodes within seconds. */
+    /** The default gate. Only the canary waits for its stable time, which outlasts a fault that begins a minute after the load. */
     public static final GateSettings GATE =
-            new GateSettings(Duration.ZERO, Duration.ZERO, Duration.ofMinutes(1), Duration.ofMillis(200));
+            new GateSettings(Duration.ZERO, Duration.ofMinutes(2), Duration.ofMinutes(1), Duration.ofSeconds(2));
+
+    /** The gate of a reload, or of its rollback, which returns to proven code and needs no canary. */
+    public GateSettings gate(boolean back) {
+        return back ? new GateSettings(gate.initial(), Duration.ZERO, gate.retry(), gate.every()) : gate;
+    }
 
     /** The definition of a phase; empty if the section has none. */
     public Optional<PhaseSpec> phase(Phase phase, boolean back) {

@@ -266,7 +266,7 @@ class RecipeLoaderTest {
         assertThat(modules.list().each()).isTrue();
         assertThat(modules.gate())
                 .isEqualTo(new GateSettings(
-                        Duration.ZERO, Duration.ofSeconds(3), Duration.ofMinutes(1), Duration.ofMillis(200)));
+                        Duration.ZERO, Duration.ofSeconds(3), Duration.ofMinutes(1), Duration.ofSeconds(2)));
         assertThat(modules.phases().keySet()).containsExactly(Phase.INSTALL, Phase.RELOAD, Phase.VERIFY);
         assertThat(modules.phase(Phase.RELOAD, false).orElseThrow().within()).isEqualTo(Duration.ofSeconds(30));
         assertThat(modules.phase(Phase.INSTALL, true)).isNotEqualTo(modules.phase(Phase.INSTALL, false));

@@ -404,7 +404,7 @@ public record Plan(
     public enum HealthCheck {
         /** The node stays healthy for the stable time before it returns to service. */
         STABLE,
-        /** The node is healthy. It is watched after its return. */
+        /** The node is healthy. It is watched after its return, or another node of a reload is watched instead. */
         ONCE,
         /** The node is healthy and passes its smoke tests while it is drained. It is watched after its return. */
         TESTED,

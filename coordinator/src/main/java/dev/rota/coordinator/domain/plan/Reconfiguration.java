@@ -3,7 +3,6 @@ package dev.rota.coordinator.domain.plan;
 import dev.rota.contract.protocol.Activation;
 import dev.rota.contract.protocol.OperationKind;
 import dev.rota.contract.recipe.GateSettings;
-import dev.rota.contract.recipe.ModuleSpec;
 import dev.rota.contract.recipe.Recipe;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -52,7 +51,9 @@ public record Reconfiguration(SortedMap<String, Change> nodes, boolean restart, 
 
     @Override
     public GateSettings gate(Recipe recipe) {
-        return keepsNodesInService() ? ModuleSpec.GATE : recipe.monitoring().gate();
+        return keepsNodesInService()
+                ? GateSettings.RELOADED
+                : recipe.monitoring().gate();
     }
 
     /** Why no node's turn can be rolled back. */

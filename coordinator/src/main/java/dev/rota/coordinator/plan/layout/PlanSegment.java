@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The batches between two safe points, which the calendar admits as a unit. Announcements and backups belong to the
@@ -61,7 +62,9 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
                         .map(b -> takes(plan, b, s -> true))
                         .reduce(Duration.ZERO, Duration::plus)
                         .plus(MetricCheckpoint.observation(plan, first, end)),
-                batches.stream().map(b -> takes(plan, b, PlanSegment::isUndone)).reduce(Duration.ZERO, Duration::plus));
+                batches.stream()
+                        .map(b -> takes(plan, b, PlanSegment::isUndone).minus(watch(plan, b.steps())))
+                        .reduce(Duration.ZERO, Duration::plus));
     }
 
     /** Whether a batch belongs to the same segment as the previous one. */
@@ -86,7 +89,9 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
 
     /** The time needed to finish a node's turn from this step, plus the time to roll the whole turn back. */
     public static Duration turn(Plan plan, List<PlannedStep> lane, int step) {
-        return sum(plan, lane.subList(step, lane.size()), s -> true).plus(sum(plan, lane, PlanSegment::isUndone));
+        return sum(plan, lane.subList(step, lane.size()), s -> true)
+                .plus(sum(plan, lane, PlanSegment::isUndone))
+                .minus(watch(plan, lane.stream()));
     }
 
     /** The time that must remain in the window when the segment starts. */
@@ -97,6 +102,14 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
     /** The shortest opening that fits the segment. */
     public Duration room() {
         return needs().plus(SPARE);
+    }
+
+    /** The watch of a reload's canary, which the rollback of its turn does not repeat. */
+    private static Duration watch(Plan plan, Stream<PlannedStep> steps) {
+        boolean watched = plan.reload().isPresent()
+                && !plan.operation().recovers()
+                && steps.anyMatch(s -> s.phase() == Phase.VERIFY && s.check() == HealthCheck.STABLE);
+        return watched ? plan.gate().stable() : Duration.ZERO;
     }
 
     private static boolean touches(Batch b) {
@@ -144,6 +157,6 @@ public record PlanSegment(int first, int end, boolean touches, Duration forward,
                 .map(w -> w.atMost().get(s.phase()))
                 .map(time -> time.minus(watched))
                 .or(s::estimate)
-                .orElse(s.within());
+                .orElseGet(() -> s.within().plus(watch(plan, Stream.of(s))));
     }
 }

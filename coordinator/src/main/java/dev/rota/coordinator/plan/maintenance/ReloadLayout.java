@@ -6,6 +6,7 @@ import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.recipe.GateSettings;
 import dev.rota.contract.recipe.ModuleSpec;
 import dev.rota.coordinator.domain.plan.Plan.Batch;
+import dev.rota.coordinator.domain.plan.Plan.HealthCheck;
 import dev.rota.coordinator.domain.plan.Plan.Lane;
 import dev.rota.coordinator.domain.plan.Plan.PlannedStep;
 import java.time.Duration;
@@ -23,27 +24,31 @@ record ReloadLayout(ModuleSpec modules, Map<Phase, Duration> measured, GateSetti
     private static final List<Phase> PREPARE = List.of(Phase.STAGE, Phase.CHECK);
     private static final List<Phase> TURN = List.of(Phase.INSTALL, Phase.RELOAD, Phase.VERIFY);
 
-    /** The batches, for nodes in the order of their turns. */
-    List<Batch> of(List<String> nodes) {
+    /** The batches, for nodes in the order of their turns. Only the canaries wait for the stable time. */
+    List<Batch> of(List<String> nodes, List<String> canaries) {
         List<Batch> batches = new ArrayList<>();
-        add(batches, "prepare", nodes, PREPARE);
-        nodes.forEach(n -> add(batches, "reload " + n, List.of(n), TURN));
-        add(batches, "clean up", nodes, List.of(Phase.CLEANUP));
+        add(batches, "prepare", nodes, PREPARE, false);
+        nodes.forEach(n -> add(batches, "reload " + n, List.of(n), TURN, canaries.contains(n)));
+        add(batches, "clean up", nodes, List.of(Phase.CLEANUP), false);
         return List.copyOf(batches);
     }
 
     /**
      * The batches that roll back a reload, for nodes in turn order. There is no check phase: the previous files replace whatever is
-     * installed.
+     * installed. A stable time passes after the last node, so that it delays no node's rollback.
      */
     List<Batch> rollbackBatches(List<String> nodes) {
-        List<PlannedStep> steps = TURN.stream()
-                .flatMap(p -> modules.phase(p, true).stream())
-                .map(s -> new PlannedStep(s.phase(), s.on(), s.within(), true, s.estimate(), false))
-                .toList();
-        return nodes.stream()
-                .map(n -> new Batch("roll back " + n, List.of(new Lane(n, steps)), true))
-                .toList();
+        List<Batch> batches = new ArrayList<>();
+        for (String node : nodes) {
+            boolean last = batches.size() == nodes.size() - 1;
+            List<PlannedStep> steps = TURN.stream()
+                    .flatMap(p -> modules.phase(p, true).stream())
+                    .map(s -> new PlannedStep(
+                            s.phase(), s.on(), s.within(), true, s.estimate(), false, false, check(s.phase(), last)))
+                    .toList();
+            batches.add(new Batch("roll back " + node, List.of(new Lane(node, steps)), true));
+        }
+        return List.copyOf(batches);
     }
 
     /** Index of the batch that changes the first node. */
@@ -58,10 +63,10 @@ record ReloadLayout(ModuleSpec modules, Map<Phase, Duration> measured, GateSetti
                 .toList();
     }
 
-    private void add(List<Batch> batches, String title, List<String> nodes, List<Phase> phases) {
+    private void add(List<Batch> batches, String title, List<String> nodes, List<Phase> phases, boolean watched) {
         List<PlannedStep> steps = phases.stream()
                 .filter(p -> has(p) || p == Phase.VERIFY)
-                .map(this::step)
+                .map(p -> step(p, check(p, watched)))
                 .toList();
         if (!steps.isEmpty()) {
             batches.add(
@@ -73,14 +78,20 @@ record ReloadLayout(ModuleSpec modules, Map<Phase, Duration> measured, GateSetti
         return modules.phases().containsKey(phase);
     }
 
-    private PlannedStep step(Phase phase) {
+    private HealthCheck check(Phase phase, boolean watched) {
+        boolean skipsStableTime =
+                phase == Phase.VERIFY && !watched && !gate.stable().isZero();
+        return skipsStableTime ? HealthCheck.ONCE : HealthCheck.STABLE;
+    }
+
+    private PlannedStep step(Phase phase, HealthCheck check) {
         Optional<PhaseSpec> spec = Optional.ofNullable(modules.phases().get(phase));
         Optional<Duration> work = spec.isEmpty()
                 ? Optional.of(Duration.ZERO)
                 : Optional.ofNullable(measured.get(phase)).or(() -> spec.get().estimate());
         Optional<Duration> estimate =
-                phase == Phase.VERIFY ? work.map(w -> w.plus(gate.initial()).plus(gate.stable())) : work;
-        return spec.map(s -> new PlannedStep(phase, s.on(), s.within(), true, estimate, false))
-                .orElseGet(() -> new PlannedStep(phase, On.SELF, Duration.ZERO, false, estimate, false));
+                phase == Phase.VERIFY ? work.map(w -> w.plus(gate.initial()).plus(check.stable(gate))) : work;
+        return spec.map(s -> new PlannedStep(phase, s.on(), s.within(), true, estimate, false, false, check))
+                .orElseGet(() -> new PlannedStep(phase, On.SELF, Duration.ZERO, false, estimate, false, false, check));
     }
 }

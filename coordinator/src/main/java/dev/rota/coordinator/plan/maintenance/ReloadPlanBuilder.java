@@ -4,7 +4,9 @@ import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.recipe.GateSettings;
 import dev.rota.contract.recipe.ModuleSpec;
 import dev.rota.contract.recipe.UpgradeRules.FullStop;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.domain.Mode;
+import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
 import dev.rota.coordinator.domain.monitoring.MonitoringPolicy;
@@ -28,9 +30,12 @@ import dev.rota.coordinator.plan.PlanResult.Planned;
 import dev.rota.coordinator.plan.PlanResult.Refused;
 import dev.rota.coordinator.plan.layout.TurnOrder;
 import dev.rota.coordinator.plan.layout.TurnsBuilder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 
 /** The checks and plan construction shared by reloads and their rollbacks. */
 final class ReloadPlanBuilder {
@@ -41,13 +46,18 @@ final class ReloadPlanBuilder {
     private final GateSettings gate;
     private final ReloadLayout layout;
 
-    /** {@code seen} holds the agents' module lists, by node. */
-    ReloadPlanBuilder(PlanInputs in, PlanRequest request, ModuleSpec modules, SortedMap<String, ObservedModules> seen) {
+    /** {@code seen} holds the agents' module lists, by node. {@code back} is set for a rollback. */
+    ReloadPlanBuilder(
+            PlanInputs in,
+            PlanRequest request,
+            ModuleSpec modules,
+            SortedMap<String, ObservedModules> seen,
+            boolean back) {
         this.in = in;
         this.request = request;
         this.seen = seen;
         this.staying = new SameVersionPlan(in, request);
-        this.gate = request.options().gate().applyTo(modules.gate());
+        this.gate = request.options().gate().applyTo(modules.gate(back));
         this.layout = new ReloadLayout(modules, in.measured(), gate);
     }
 
@@ -106,7 +116,9 @@ final class ReloadPlanBuilder {
         }
         List<TurnOrder.Turn> turns = TurnOrder.soft(in, request.options(), nodes, false, false, false);
         List<String> order = turns.stream().map(t -> t.nodes().get(0)).toList();
-        List<Batch> batches = subject.rollsBack().isPresent() ? layout.rollbackBatches(order) : layout.of(order);
+        List<String> canaries = subject.rollsBack().isPresent() ? List.of() : canaries(order, subject.reload());
+        List<Batch> batches =
+                subject.rollsBack().isPresent() ? layout.rollbackBatches(order) : layout.of(order, canaries);
         TurnsBuilder places = new TurnsBuilder();
         places.add(turns, 0, batches, request.options().canaries().pauseAfter());
         return new Planned(PlanBuilder.of(in, request, in::member)
@@ -116,7 +128,7 @@ final class ReloadPlanBuilder {
                 .replicasCompared(false)
                 .evidence(Evidence.of(subject.toCompare(), List.of()))
                 .basis(PlanBasis.modules(subject.reload(), seen))
-                .build(subject.reload(), List.of(hop(subject)), batches));
+                .build(subject.reload(), List.of(hop(subject, canaries)), batches));
     }
 
     /** No node leaves service, so there is a stability period between turns only if the operator requests one. */
@@ -131,14 +143,39 @@ final class ReloadPlanBuilder {
                 o.known());
     }
 
-    private PlannedHop hop(Subject subject) {
+    /** The nodes that are the first to load a version of a module. That is only the first node, unless the nodes differ. */
+    private static List<String> canaries(List<String> order, Reload reload) {
+        Set<String> loaded = new TreeSet<>();
+        List<String> canaries = new ArrayList<>();
+        for (String node : order) {
+            if (loaded.addAll(reload.of(node).stream()
+                    .map(c -> c.name() + " " + c.after())
+                    .toList())) {
+                canaries.add(node);
+            }
+        }
+        return canaries;
+    }
+
+    private Reason withWatch(Reason reason, List<String> canaries) {
+        if (reason.code() != Reason.Code.RELOAD || gate.stable().isZero()) {
+            return reason;
+        }
+        return new Reason(
+                reason.code(),
+                reason.sentence() + "; " + NameLists.text(canaries) + (canaries.size() == 1 ? " is" : " are each")
+                        + " watched for " + Text.duration(gate.stable()) + " (--stable)",
+                true);
+    }
+
+    private PlannedHop hop(Subject subject, List<String> canaries) {
         return new PlannedHop(
                 staying.version(),
                 staying.version(),
                 0,
                 Mode.SOFT,
                 FullStop.STOP_ALL,
-                subject.reasons(),
+                subject.reasons().stream().map(r -> withWatch(r, canaries)).toList(),
                 List.of(),
                 false,
                 staying.artifact(),

@@ -45,7 +45,7 @@ public final class ReloadPlanner {
         this.cluster = in.cluster();
         this.choice = choice;
         this.modules = modules;
-        this.loading = new ReloadPlanBuilder(in, request, modules, choice.seen());
+        this.loading = new ReloadPlanBuilder(in, request, modules, choice.seen(), false);
     }
 
     /**
@@ -107,7 +107,8 @@ public final class ReloadPlanner {
         String first = plan.batches().get(loading.firstTurn()).lanes().get(0).node();
         List<NodeObservation> own =
                 Stream.ofNullable(in.observations().get(first)).toList();
-        if (LoginCoverage.untested(in.recipe(), cluster.name(), own).isEmpty()) {
+        if (LoginCoverage.untested(in.recipe(), cluster.name(), own, any -> true)
+                .isEmpty()) {
             return plan;
         }
         ManualStep question = new ManualStep(

@@ -57,7 +57,7 @@ public final class ReloadRollbackPlanner {
             return ReloadPlanner.noModules(in.cluster());
         }
         ReloadPlanBuilder loading =
-                new ReloadPlanBuilder(in, request, in.recipe().modules().get(), past.seen());
+                new ReloadPlanBuilder(in, request, in.recipe().modules().get(), past.seen(), true);
         Reload done = past.rollout().plan().reload().orElseThrow();
         ReloadRollbackPlanner planner = new ReloadRollbackPlanner(in, past, done);
         Optional<Refused> refused = planner.refused().or(loading::refused);

@@ -19,9 +19,11 @@ import dev.rota.coordinator.rollout.state.NodeState.Gating;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus.Held;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.CanaryWatch;
 import dev.rota.coordinator.rollout.turn.CensusBaselines;
 import dev.rota.coordinator.rollout.turn.CensusComparison;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
+import dev.rota.coordinator.rollout.turn.TestsAfterUndo;
 import dev.rota.coordinator.rollout.turn.Waits;
 import java.time.Duration;
 import java.time.Instant;
@@ -213,6 +215,11 @@ enum StepGate implements GateStrategy {
             if (!own.isEmpty()) {
                 return judged(s, g, e, own, Optional.empty());
             }
+            if (TestsAfterUndo.due(s, e.node())) {
+                RolloutState next = judged(s, g, e, own, Optional.empty());
+                StepRecord record = next.history().get(s.history().size());
+                return next.withStep(record, TestsAfterUndo.added(s, record, e.view()));
+            }
             if (s.plan().monitoringPolicy().runsSmokeTests() && runsSmokeTests(s, e.node(), g)) {
                 SmokeEvaluation smoke = SmokeEvaluation.ofReturning(s, e.node(), e.view());
                 if (!smoke.problems().isEmpty()) {
@@ -318,14 +325,14 @@ enum StepGate implements GateStrategy {
 
         @Override
         public Duration stable(RolloutState s, String node, Gating gate) {
-            return s.healthCheck(node, gate.step()).stable(s.plan().gate());
+            return CanaryWatch.ofHealthGate(s, node, gate.step());
         }
 
         /** A watch begins with the tests, and repeats them after any failure. */
         @Override
         public boolean runsSmokeTests(RolloutState s, String node, Gating gate) {
             return switch (s.healthCheck(node, gate.step())) {
-                case STABLE, ONCE -> false;
+                case STABLE, ONCE -> TestsAfterUndo.due(s, node);
                 case TESTED -> true;
                 case WATCH ->
                     gate.passingSince().isEmpty() && !s.plan().operation().recovers();

@@ -49,6 +49,29 @@ public record GateTrace(int flips, List<Change> changes, Optional<Instant> sickS
         return flips >= 3;
     }
 
+    /** Since when every result has had this problem; empty if the last one does not. */
+    public Optional<Instant> since(GateProblem problem) {
+        Optional<Instant> since = Optional.empty();
+        for (Change change : changes) {
+            since = change.problems().contains(problem.sentence())
+                    ? since.or(() -> Optional.of(change.at()))
+                    : Optional.empty();
+        }
+        return since;
+    }
+
+    /** How often this problem has appeared in the kept results. */
+    public int appearances(GateProblem problem) {
+        int count = 0;
+        boolean present = false;
+        for (Change change : changes) {
+            boolean before = present;
+            present = change.problems().contains(problem.sentence());
+            count += present && !before ? 1 : 0;
+        }
+        return count;
+    }
+
     GateTrace shifted(Duration by) {
         return new GateTrace(
                 flips,

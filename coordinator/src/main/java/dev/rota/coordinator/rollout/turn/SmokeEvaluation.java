@@ -314,6 +314,21 @@ public final class SmokeEvaluation {
         return failures.stream().anyMatch(f -> !SmokeReport.inconclusive(f.test()));
     }
 
+    /** The tests that have failed on a node, without its error log and the tests that have no result. */
+    public List<GateProblem> failedTests(String node) {
+        return new SmokeEvaluation(state, view, node)
+                .failures.stream()
+                        .filter(f -> !SmokeReport.inconclusive(f.test()))
+                        .map(f -> new GateProblem(HoldCode.SMOKE_FAILED, f.sentence(), f.node()))
+                        .toList();
+    }
+
+    /** Adds the problems of a watched node's health gate. */
+    public SmokeEvaluation withHealth(List<GateProblem> problems) {
+        unavailable.addAll(problems);
+        return this;
+    }
+
     /** The hold for a gate that is failing with these problems. */
     public Held hold(String holder, Gating gate, Instant now) {
         GateProblem first = problems().get(0);

@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.catalogue.Release;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Survey;
+import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.monitoring.LoginCoverage;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
@@ -281,6 +282,7 @@ public final class PlanCreation {
             preconditions.hasCommands(laidOut);
         }
         Plan made = withUntested(
+                s,
                 DroppedFixes.recorded(ConfigurationWarnings.added(withCopies(laidOut), seen.nodes()), seen.nodes()),
                 recipe,
                 seen);
@@ -297,12 +299,15 @@ public final class PlanCreation {
         return config.copies(plan.cluster()).isPresent() ? CopyLayout.added(plan) : plan;
     }
 
-    private Plan withUntested(Plan plan, Recipe recipe, ClusterObserver.Report seen) {
+    private Plan withUntested(CoordinatorState s, Plan plan, Recipe recipe, ClusterObserver.Report seen) {
         // A failure on a node that rejoins is not tolerated, so its logins are tested.
         List<NodeObservation> nodes = seen.nodes().values().stream()
                 .filter(o -> !plan.rejoins() || !plan.hops().get(0).detached().contains(o.node()))
                 .toList();
-        return LoginCoverage.untested(recipe, plan.cluster(), nodes)
+        // Nor does a rollback tolerate what its rollout has broken.
+        List<BaselineProblem> tolerated =
+                SmokeBaseline.failures(plan, seen.nodes(), plan.rollbackOf().flatMap(s::rollout));
+        return LoginCoverage.untested(recipe, plan.cluster(), nodes, tolerated::contains)
                 .filter(any -> !plan.operation().onlyCompensates())
                 .map(sentence -> plan.withOversight(plan.monitoringPolicy().withUntested(sentence)))
                 .orElse(plan);

@@ -61,7 +61,7 @@ final class SmokeBaseline {
         return plan.monitoringPolicy().runsSmokeTests() ? failures(plan, survey, origin) : List.of();
     }
 
-    private static List<BaselineProblem> failures(
+    static List<BaselineProblem> failures(
             Plan plan, Map<String, NodeObservation> survey, Optional<RolloutState> origin) {
         Predicate<BaselineProblem> excused = origin.filter(
                         r -> r.plan().monitoringPolicy().runsSmokeTests())

@@ -104,12 +104,12 @@ public final class LimitViews {
     private void gate() {
         GateSettings g = plan.gate();
         GateSettings r = modules()
-                .map(ModuleSpec::gate)
+                .map(spec -> spec.gate(plan.operation().recovers()))
                 .or(() -> recipe.map(plan.operation()::gate))
                 .orElse(g);
         GateSettings d = plan.reconfiguration().isPresent() && plan.operation().keepsNodesInService()
-                ? ModuleSpec.GATE
-                : GateSettings.DEFAULT;
+                ? GateSettings.RELOADED
+                : plan.reload().isPresent() ? ModuleSpec.GATE : GateSettings.DEFAULT;
         time("health gate, wait first", g.initial(), source(g.initial(), r.initial(), d.initial()), "the checks start");
         time("health gate, stable", g.stable(), source(g.stable(), r.stable(), d.stable()), "the gate passes");
         time("health gate, retry", g.retry(), source(g.retry(), r.retry(), d.retry()), HELD + "the gate has failed");

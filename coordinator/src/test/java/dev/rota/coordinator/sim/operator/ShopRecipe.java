@@ -39,7 +39,7 @@ final class ShopRecipe {
               mixed: {within: 20s, do: [{run: [/bin/start-both]}]}
             modules:
               list: {run: [/bin/modules], each: '^(?<name>\\S+) (?<loaded>\\S*) (?<installed>\\S*) (?<change>\\S+)$'}
-              gate: {retry: 6s, every: 2s}
+              gate: {stable: 8s, retry: 6s, every: 2s}
               phases:
                 reload: {within: 10s, do: [{run: [/bin/reload, "${module.names}"]}]}
                 verify: {within: 10s, do: [{run: [/bin/verify, "${module.names}"]}]}
