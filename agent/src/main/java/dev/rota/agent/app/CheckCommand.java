@@ -2,6 +2,7 @@ package dev.rota.agent.app;
 
 import dev.rota.agent.config.NodeFile;
 import dev.rota.agent.config.Settings;
+import dev.rota.agent.file.DataLock;
 import dev.rota.agent.job.SelfTest;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.contract.yaml.ConfigException;

@@ -5,6 +5,7 @@ import dev.rota.agent.app.ProductDetector.Found;
 import dev.rota.agent.app.setup.ApplicationNames;
 import dev.rota.agent.app.setup.MountQuestion;
 import dev.rota.agent.config.NodeFile;
+import dev.rota.agent.file.DataLock;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.link.AdminClient;
 import dev.rota.contract.recipe.ComposeProducts;

@@ -6,6 +6,7 @@ import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.NodeFile;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
+import dev.rota.agent.file.DataLock;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.contract.recipe.Compose;
 import dev.rota.contract.recipe.ComposeProducts;

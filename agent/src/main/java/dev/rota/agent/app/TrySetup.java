@@ -7,6 +7,7 @@ import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.DataLock;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.NodeParameters;
 import dev.rota.contract.loader.RecipeLoader;

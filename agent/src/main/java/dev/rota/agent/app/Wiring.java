@@ -4,6 +4,7 @@ import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.exec.RunAs;
+import dev.rota.agent.file.DataLock;
 import dev.rota.agent.file.JnaLibrary;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.NodeParameters;

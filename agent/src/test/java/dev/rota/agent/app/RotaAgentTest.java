@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rota.agent.TestAuthority;
+import dev.rota.agent.file.DataLock;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

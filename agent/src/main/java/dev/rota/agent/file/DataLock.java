@@ -1,4 +1,4 @@
-package dev.rota.agent.app;
+package dev.rota.agent.file;
 
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
@@ -11,9 +11,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /** Locks the data directory against a second agent, which would run every step twice. */
-final class DataLock {
+public final class DataLock {
     /** The mode of the data directory. Other users can traverse it to their artifacts and backups, but cannot list it. */
-    static final Set<PosixFilePermission> MODE = PosixFilePermissions.fromString("rwx--x--x");
+    public static final Set<PosixFilePermission> MODE = PosixFilePermissions.fromString("rwx--x--x");
 
     private final FileChannel channel;
 
@@ -26,7 +26,7 @@ final class DataLock {
      *
      * @throws IOException if another agent holds the lock
      */
-    static DataLock take(Path data) throws IOException {
+    public static DataLock take(Path data) throws IOException {
         DurableFiles.directories(data, MODE);
         FileChannel channel =
                 FileChannel.open(data.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -45,7 +45,7 @@ final class DataLock {
         }
     }
 
-    void release() throws IOException {
+    public void release() throws IOException {
         channel.close();
     }
 }
