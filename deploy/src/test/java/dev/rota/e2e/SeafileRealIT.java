@@ -108,7 +108,8 @@ class SeafileRealIT {
         sh(String.join(" ", "set_up", share(from), share(libraries), start, "; upload", BEFORE));
         sh("dpkg --install " + share(deb) + "; rota-coordinator init");
         String installed = SeafileArchives.version(from);
-        assertThat(sh(sh("rota tokens create --cluster files 2>/dev/null"))).contains("Found seafile " + installed);
+        assertThat(sh(sh("rota tokens create --cluster files 2>/dev/null") + " --no-test-account"))
+                .contains("Found seafile " + installed);
         sh("echo 'parameters: {test_token: {file: /srv/token}}' >>/etc/rota/agent.yaml; systemctl restart rota-agent");
         for (Path archive : List.of(from, to)) {
             rota("releases add seafile " + SeafileArchives.version(archive) + " --file " + share(archive), DONE);
