@@ -156,9 +156,9 @@ class GuidesIT {
         guide.set("rota reload shop", "rota reload shop --stable 0s");
         guide.example("rota reload shop --from modules", 0);
 
-        guide.set("shop-7", reloadOneNode("howdy"));
+        guide.set("shop-7", reloadOneNode("howdy") + " --yes");
         assertThat(guide.example("rota nodes modules", 0)).contains("Greeter");
-        guide.run(0, "rota apply --wait " + planIn(guide.example("rota plan", 0)));
+        guide.example("rota rollback", 0);
         guide.set("shop-7", reloadOneNode("salut"));
         guide.run(0, "rota apply --wait " + planIn(guide.example("rota reload shop --from", 0)));
         guide.run(0, "rota doctor");

@@ -168,7 +168,7 @@ class ReloadIT {
     @Order(9)
     void aReloadThatWasAbortedHalfwayIsRolledBackOnAllNodes() throws IOException, InterruptedException {
         String rollout = abortedHalfway("tschs");
-        assertThat(scene.why()).contains("rota recover " + scene.cluster() + " --choose take-back");
+        assertThat(scene.why()).contains("rota rollback " + scene.cluster() + " --of " + rollout);
         scene.product().startLoad();
 
         scene.apply(id(gated("plan", scene.cluster(), "--rollback-of", rollout)), Scene.DONE);

@@ -77,7 +77,8 @@ final class OutsideHolds {
                 List.of(),
                 "",
                 Optional.empty(),
-                false);
+                false,
+                "");
         Drive d = Drive.of(
                         Holds.chat(),
                         Holds.chat()

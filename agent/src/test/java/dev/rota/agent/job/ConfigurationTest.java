@@ -109,6 +109,38 @@ class ConfigurationTest {
     }
 
     @Test
+    void anActivatedEditIsUndoneOnlyByItsName() throws IOException, InterruptedException {
+        Files.writeString(main, "size 2\n");
+        activate();
+        assertThat(report().getUndoableRollout()).isEqualTo("r-2");
+
+        done("reload", order -> order.setActivation("reload").setLastGood(true).setUndoneRollout("r-1"));
+        assertThat(main).hasContent("size 2\n");
+
+        rollout = "r-4";
+        done("reload", order -> order.setActivation("reload").setLastGood(true).setUndoneRollout("r-2"));
+        monitor.verified(rollout);
+        assertThat(root.resolve("loaded")).hasContent("size 1\n");
+        assertThat(rejected(main)).hasContent("size 2\n");
+        assertThat(report().getChangesMap()).isEmpty();
+    }
+
+    @Test
+    void anUndoActivatesNoCertificateThatHasExpired() throws IOException, InterruptedException {
+        link(authority.expired(root.resolve("expired"), "n1"));
+        new LocalConfiguration(contextOf(RECIPE), line -> {}).accept(release);
+        link(authority.agent(root.resolve("renewed"), "n1"));
+        activate();
+
+        StepResult undo = step(
+                "reload",
+                order -> order.setActivation("reload").setLastGood(true).setUndoneRollout("r-2"));
+
+        assertThat(undo.getCode()).isEqualTo("CONFIGURATION_INVALID");
+        assertThat(undo.getMessage()).contains("expired");
+    }
+
+    @Test
     void aStartupFileOrTheStatusCallsForARestart() throws IOException, InterruptedException {
         Files.writeString(root.resolve("shop.env"), "A=1\n");
         assertThat(report().getActivation()).isEqualTo("restart");

@@ -3,6 +3,7 @@ package dev.rota.coordinator.explain;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
+import dev.rota.coordinator.history.ReloadHistory;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
@@ -19,42 +20,56 @@ public final class ReloadAnswers {
     public static List<Answer> of(CoordinatorState s, String reload) {
         return s.rollout(reload)
                 .filter(r -> r.plan().reload().isPresent())
-                .map(ReloadAnswers::of)
+                .map(r -> of(ReloadHistory.of(s, r.plan().cluster()), r))
                 .orElse(List.of());
     }
 
-    private static List<Answer> of(RolloutState r) {
+    /** The answers for nodes whose modules differ. {@code reload} is empty if Rota has not loaded them. */
+    public static List<Answer> ofDifference(CoordinatorState s, String cluster, String reload) {
+        List<Answer> answers = of(s, reload);
+        return answers.isEmpty() ? List.of(sameFiles(cluster)) : answers;
+    }
+
+    private static List<Answer> of(ReloadHistory history, RolloutState r) {
         Plan plan = r.plan();
-        String reloadCommand = "rota reload " + plan.cluster() + " --from DIRECTORY";
+        // Otherwise it has reached all its nodes, and one has joined or lost the modules since.
+        boolean incomplete = history.open().contains(r.id());
         List<Answer> answers = new ArrayList<>();
-        if (sameEverywhere(plan)) {
+        if (sameEverywhere(plan) && (incomplete || !ReloadRollbackPlanner.usedInstalledFiles(plan))) {
+            List<String> names = history.unreplaced(r);
             answers.add(new Answer(
                     "complete",
                     "load the modules of " + r.id() + " on every node",
-                    "rota reload " + plan.cluster() + " --from " + r.id()));
+                    "rota reload " + plan.cluster() + " --from " + r.id()
+                            + (names.isEmpty() ? "" : " --modules " + String.join(",", names))));
         } else {
-            answers.add(new Answer("reload", "load the same files on every node, from a directory", reloadCommand));
+            answers.add(sameFiles(plan.cluster()));
         }
-        if (!RolloutHistory.loaded(r).isEmpty()) {
+        if (incomplete && !RolloutHistory.loaded(r).isEmpty()) {
             answers.add(
                     ReloadRollbackPlanner.obstacle(plan).isEmpty()
                             ? new Answer(
                                     "take-back",
                                     "roll every node back to the modules it ran before " + r.id(),
-                                    "rota plan " + plan.cluster() + " --rollback-of " + r.id())
+                                    plan.undoCommand(r.id()))
                             : new Answer(
                                     "take-back",
                                     "load the previous files on every node, from a directory",
-                                    reloadCommand));
+                                    sameFiles(plan.cluster()).command()));
         }
         return answers;
     }
 
+    private static Answer sameFiles(String cluster) {
+        return new Answer(
+                "reload",
+                "load the same files on every node, from a directory",
+                "rota reload " + cluster + " --from DIRECTORY");
+    }
+
     /** The answers as one line. */
-    public static String advice(CoordinatorState s, String reload) {
-        return of(s, reload).stream()
-                .map(a -> a.effect() + ": '" + a.command() + "'")
-                .collect(Collectors.joining("; or "));
+    public static String advice(List<Answer> answers) {
+        return answers.stream().map(a -> a.effect() + ": '" + a.command() + "'").collect(Collectors.joining("; or "));
     }
 
     /** Files that were in place already may differ from node to node. */

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.history.RolloutNotices;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -43,6 +44,25 @@ public final class RolloutDescriptions {
             case SELF_UPGRADE -> "the upgrade of Rota to " + p.to();
             case UPGRADE -> "the upgrade of " + p.cluster() + " to " + p.to();
         };
+    }
+
+    /** Names an upgrade, a reload or a reconfiguration for an operator who is about to undo it. */
+    public static String change(RolloutState r) {
+        Plan plan = r.plan();
+        String what = plan.reload()
+                .map(reload -> "the reload of " + NameLists.text(reload.names()))
+                .or(() -> plan.reconfiguration().map(RolloutDescriptions::files))
+                .orElse("the upgrade to " + plan.to());
+        return r.id() + ", " + what + ", started by " + r.startedBy() + " at "
+                + Instant.ofEpochSecond(r.startedAt().getEpochSecond());
+    }
+
+    private static String files(Reconfiguration change) {
+        List<String> paths = change.nodes().values().stream()
+                .flatMap(node -> node.files().keySet().stream())
+                .distinct()
+                .toList();
+        return "the reconfiguration" + (paths.isEmpty() ? "" : " of " + NameLists.text(paths));
     }
 
     public static String started(RolloutState r) {

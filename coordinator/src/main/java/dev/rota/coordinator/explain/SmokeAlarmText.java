@@ -71,9 +71,8 @@ public record SmokeAlarmText(CoordinatorState state, String cluster, List<SmokeA
     /** The next command for failures that began after this rollout, which may be empty. */
     public static String command(CoordinatorState state, String cluster, String change) {
         return state.rollout(change)
-                        .map(r -> undoable(state, r) ? "rota rollback " : "rota recover ")
-                        .orElse("rota doctor ")
-                + cluster;
+                .map(r -> undoable(state, r) ? r.plan().undoCommand(r.id()) : "rota recover " + cluster)
+                .orElse("rota doctor " + cluster);
     }
 
     private Optional<RolloutState> change() {

@@ -24,6 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What rollouts have done with the nodes' configuration. */
@@ -94,6 +97,20 @@ public final class ConfigurationHistory {
             }
         }
         return all;
+    }
+
+    /** The nodes whose edited files a reconfiguration has activated, or may have, except those that it rolled back. */
+    public static SortedSet<String> reached(RolloutState r) {
+        return r.nodes().keySet().stream()
+                .filter(node -> change(r, node).isPresent() && activated(r, node))
+                .filter(node -> !(r.rollbacks().containsKey(node)
+                        && r.facts().verified().contains(node)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Whether the files that an ended rollout activated on the node have become its last good ones. */
+    public static boolean accepted(RolloutState r, String node) {
+        return activated(r, node) && verified(r, node);
     }
 
     /** The last reconfiguration that activated anything, if a node failed with it and this one still has the files that were planned. */

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.StepReport;
 import dev.rota.coordinator.domain.inventory.ModuleDigests;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reload;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.engine.ReloadRules;
 import dev.rota.coordinator.rollout.state.ImmutableSorted;
@@ -14,6 +15,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,19 +23,47 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The inconsistent and unverified modules left by reloads, according to the committed state. Excludes later manual
- * changes.
+ * The modules that reloads have left, according to the committed state. Excludes later manual changes.
  *
- * @param apart modules that differ between nodes, by the reload that can be completed or rolled back
+ * @param modules by name
  * @param unproven changed modules whose running code is unverified, by node
- * @param at when the cluster's last rollout ended; empty if none has ended since its first reload
+ * @param at when the cluster's last rollout ended
+ * @param changing a rollout is at work, so no difference counts
  */
-public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unproven, Optional<Instant> at) {
+public record ReloadHistory(
+        SortedMap<String, Module> modules,
+        SortedMap<String, Unproven> unproven,
+        Optional<Instant> at,
+        boolean changing) {
+
+    /**
+     * A module that reloads have changed.
+     *
+     * @param runs the digest of the running code by node, where known
+     * @param loaded the newest last
+     * @param last the last reload that involved it
+     */
+    public record Module(SortedMap<String, String> runs, List<Loaded> loaded, String last) {
+        /** The newest of its versions that one of these nodes runs. */
+        public Optional<Loaded> newest(Map<String, String> digests) {
+            return loaded.stream()
+                    .filter(l -> digests.containsValue(l.digest()))
+                    .reduce((a, b) -> b);
+        }
+
+        /** The reload that can be completed or rolled back if the nodes run these digests. */
+        public String reload(Map<String, String> digests) {
+            return newest(digests).map(Loaded::by).orElse(last);
+        }
+    }
+
+    /** A version of a module, and the last reload that loaded it. */
+    public record Loaded(String digest, String by) {}
 
     /**
      * Modules whose versions differ between nodes.
      *
-     * @param reload the id of its rollout
+     * @param reload the id of its rollout; empty if the code was not loaded by Rota
      * @param runs the digest of the running code by module and node, where known
      */
     public record Apart(String reload, SortedMap<String, SortedMap<String, String>> runs) {
@@ -45,7 +75,7 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
             runs.forEach((module, byNode) ->
                     modules.add(module + " (" + ModuleDigests.of(byNode).text() + ")"));
             int more = modules.size() - SHOWN;
-            return "since reload " + reload + " the nodes run different versions of "
+            return (reload.isEmpty() ? "" : "since reload " + reload + " ") + "the nodes run different versions of "
                     + String.join(", ", modules.subList(0, Math.min(SHOWN, modules.size())))
                     + (more > 0 ? " and " + more + " more" : "");
         }
@@ -61,57 +91,79 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
     public record Unproven(List<String> modules, String reload, Phase phase, Instant since) {}
 
     public ReloadHistory {
-        apart = List.copyOf(apart);
+        modules = ImmutableSorted.copyOf(modules);
         unproven = ImmutableSorted.copyOf(unproven);
     }
 
-    /** Derives a cluster's reload history. No module counts as inconsistent while a rollout is in progress. */
+    /** Derives a cluster's reload history. */
     public static ReloadHistory of(CoordinatorState s, String cluster) {
         Reading reading = new Reading();
-        s.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(cluster))
-                .dropWhile(r -> r.plan().reload().isEmpty())
-                .forEach(reading::read);
+        s.inOrder().stream().filter(r -> r.plan().cluster().equals(cluster)).forEach(reading::read);
         return reading.left();
+    }
+
+    /** The modules that rollouts have left different between nodes, by the reload that can be completed or rolled back. */
+    public List<Apart> apart() {
+        SortedMap<String, SortedMap<String, SortedMap<String, String>>> apart = new TreeMap<>();
+        modules.forEach((name, m) -> {
+            if (!changing && ModuleDigests.of(m.runs()).differ()) {
+                apart.computeIfAbsent(m.reload(m.runs()), x -> new TreeMap<>()).put(name, m.runs());
+            }
+        });
+        return apart.entrySet().stream()
+                .map(e -> new Apart(e.getKey(), e.getValue()))
+                .toList();
+    }
+
+    /**
+     * The modules to name when a reload is repeated, so that no later fix is reverted. Empty if that is all of them, or none.
+     */
+    public List<String> unreplaced(RolloutState reload) {
+        Reload done = reload.plan().reload().orElseThrow();
+        List<String> names = done.changes().values().stream()
+                .flatMap(List::stream)
+                .filter(c -> Optional.ofNullable(modules.get(c.name()))
+                        .flatMap(m -> m.newest(m.runs()))
+                        .filter(newest -> !newest.digest().equals(c.after())
+                                && !newest.digest().equals(c.before())
+                                && !newest.by().equals(reload.id()))
+                        .isEmpty())
+                .map(Reload.Change::name)
+                .distinct()
+                .sorted()
+                .toList();
+        return names.equals(done.names()) ? List.of() : names;
     }
 
     /** The reloads that an operator may still complete or roll back. */
     public SortedSet<String> open() {
         SortedSet<String> open = new TreeSet<>();
-        apart.forEach(a -> open.add(a.reload()));
+        apart().forEach(a -> open.add(a.reload()));
         unproven.values().forEach(u -> open.add(u.reload()));
         return open;
     }
 
     /** A module as the rollouts read so far have left it. */
-    private static final class Module {
+    private static final class Tracked {
         private final SortedMap<String, String> runs = new TreeMap<>();
         /** By digest; the newest last. */
         private final List<Loaded> loaded = new ArrayList<>();
 
         private String last = "";
-
-        private record Loaded(String digest, String by) {}
-
-        /** The newest reload whose code runs on some node, or else the last reload that involved the module. */
-        String reload() {
-            return loaded.stream()
-                    .filter(l -> runs.containsValue(l.digest()))
-                    .map(Loaded::by)
-                    .reduce((a, b) -> b)
-                    .orElse(last);
-        }
     }
 
     private static final class Reading {
-        private final SortedMap<String, Module> modules = new TreeMap<>();
+        private final SortedMap<String, Tracked> modules = new TreeMap<>();
         private final SortedMap<String, Unproven> unproven = new TreeMap<>();
         private Optional<Instant> at = Optional.empty();
         private boolean inProgress;
 
         void read(RolloutState r) {
             at = r.status().endedAt().or(() -> at);
-            inProgress = !r.status().ended();
+            inProgress |= !r.status().ended() && !ClusterQueue.waitsToBegin(r);
+            if (modules.isEmpty() && r.plan().reload().isEmpty()) {
+                return;
+            }
             Optional<Reload> reload = r.plan().reload();
             if (reload.isPresent()) {
                 reload.get().changes().forEach((node, changes) -> read(r, node, changes));
@@ -136,7 +188,7 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
                     reload.changes().values().stream()
                             .flatMap(List::stream)
                             .filter(c -> !c.before().isEmpty())
-                            .forEach(c -> modules.computeIfAbsent(c.name(), x -> new Module())
+                            .forEach(c -> modules.computeIfAbsent(c.name(), x -> new Tracked())
                                     .runs
                                     .putIfAbsent(member.node(), c.before()));
                 }
@@ -159,7 +211,7 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
                 unproven.remove(node);
             }
             for (Reload.Change c : changes) {
-                Module m = modules.computeIfAbsent(c.name(), x -> new Module());
+                Tracked m = modules.computeIfAbsent(c.name(), x -> new Tracked());
                 String runs = !touched ? c.before() : proven ? runs(r, node, c) : "";
                 m.runs.remove(node);
                 if (!runs.isEmpty()) {
@@ -170,7 +222,7 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
                 }
                 if (touched && r.plan().rollbackOf().isEmpty()) {
                     m.loaded.removeIf(l -> l.digest().equals(c.after()));
-                    m.loaded.add(new Module.Loaded(c.after(), of));
+                    m.loaded.add(new Loaded(c.after(), of));
                 }
             }
         }
@@ -201,18 +253,13 @@ public record ReloadHistory(List<Apart> apart, SortedMap<String, Unproven> unpro
         }
 
         ReloadHistory left() {
-            SortedMap<String, SortedMap<String, SortedMap<String, String>>> apart = new TreeMap<>();
+            SortedMap<String, Module> changed = new TreeMap<>();
             modules.forEach((name, m) -> {
-                if (!inProgress && !m.last.isEmpty() && ModuleDigests.of(m.runs).differ()) {
-                    apart.computeIfAbsent(m.reload(), x -> new TreeMap<>()).put(name, m.runs);
+                if (!m.last.isEmpty()) {
+                    changed.put(name, new Module(m.runs, m.loaded, m.last));
                 }
             });
-            return new ReloadHistory(
-                    apart.entrySet().stream()
-                            .map(e -> new Apart(e.getKey(), e.getValue()))
-                            .toList(),
-                    unproven,
-                    at);
+            return new ReloadHistory(changed, unproven, at, inProgress);
         }
     }
 }

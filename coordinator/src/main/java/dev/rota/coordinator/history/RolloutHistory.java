@@ -18,6 +18,7 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackSource;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Drift;
@@ -77,7 +78,8 @@ public final class RolloutHistory {
                         ? loadsTheSame(all, r, state)
                                 || (finalizes(r, state.plan().to())
                                         && state.plan().reload().isEmpty())
-                        : !leftAllAsItWas(r))
+                        : !leftAllAsItWas(r)
+                                && !(state.plan().operation().keepsReleaseAndData() && ClusterQueue.waitsToBegin(r)))
                 .reduce((a, b) -> b);
         return new RolloutSummary(
                 state.id(),
@@ -505,7 +507,10 @@ public final class RolloutHistory {
                 state.status().ended()
                         ? (state.facts().upgraded().isEmpty()
                                 ? ""
-                                : "not automatic for a change that was activated: edit the files or restore the previous ones, and reconfigure again")
+                                : state.plan().returnsToLastGood()
+                                        ? "not automatic: copy the replaced files into place, and reconfigure again"
+                                        : "possible until the files change again: '"
+                                                + state.plan().undoCommand(state.id()) + "'")
                         : state.plan()
                                 .reconfiguration()
                                 .flatMap(r -> r.rollbackObstacle(state.plan().mode()))
@@ -604,9 +609,8 @@ public final class RolloutHistory {
         }
         return ReloadRollbackPlanner.obstacle(state.plan())
                 .map(why -> "not possible with Rota: " + why)
-                .orElseGet(() -> "possible: 'rota plan " + state.plan().cluster() + " --rollback-of " + id + "'"
-                        + (state.status().ended() ? "" : ", once the rollout has ended,")
-                        + " reloads the previous modules; each node keeps them in reloads/" + id);
+                .orElseGet(() -> "possible: '" + state.plan().undoCommand(id)
+                        + "' reloads the previous modules; each node keeps them in reloads/" + id);
     }
 
     private List<RolloutSummary.Done> hops(MissedHazards missed) {

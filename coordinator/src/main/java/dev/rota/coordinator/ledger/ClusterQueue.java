@@ -53,6 +53,11 @@ public final class ClusterQueue {
         return waits && r.rollbacks().isEmpty() && r.nodes().keySet().stream().allMatch(r.facts()::serving);
     }
 
+    /** Whether the rollout only waits, and has changed no node. That can last for weeks. */
+    public static boolean waitsToBegin(RolloutState r) {
+        return onlyWaits(r) && r.untouched();
+    }
+
     /** The rollout that occupies the cluster, as opposed to those that only wait. */
     public static Optional<RolloutState> atWork(CoordinatorState s, String cluster) {
         return s.active(cluster).filter(r -> !onlyWaits(r));
@@ -73,10 +78,13 @@ public final class ClusterQueue {
 
     /** The same for a request. */
     public static Optional<RolloutState> obstacle(CoordinatorState s, PlanRequest request) {
-        boolean undoesReload = request.operation() instanceof OperationRequest.Rollback rollback
-                && s.rollout(rollback.rollout()).flatMap(r -> r.plan().reload()).isPresent();
-        OperationKind kind =
-                undoesReload ? OperationKind.RELOAD : request.operation().kind();
+        // The undo of a reload or a reconfiguration is another one.
+        OperationKind kind = request.operation() instanceof OperationRequest.Rollback rollback
+                ? s.rollout(rollback.rollout())
+                        .map(r -> r.plan().operation().kind())
+                        .filter(undone -> undone == OperationKind.RELOAD || undone == OperationKind.RECONFIGURE)
+                        .orElse(OperationKind.ROLLBACK)
+                : request.operation().kind();
         return obstacle(s, request.cluster(), kind, request.options());
     }
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -401,10 +402,16 @@ public final class CoordinatorStateMachine {
         List<RolloutState> ended =
                 candidates.stream().filter(r -> r.status().ended()).toList();
         Map<String, ClusterData> data = new TreeMap<>();
+        Map<String, Set<String>> fixes = new TreeMap<>();
         return ended.stream()
                 .filter(r -> !FailedVersions.remembers(s, r) && !ReleaseHistory.remembers(s, r))
                 .filter(r -> !data.computeIfAbsent(r.plan().cluster(), c -> DataRecords.of(s, c))
                         .needs(r.id()))
+                .filter(r -> r.plan().reload().isEmpty()
+                        || !fixes.computeIfAbsent(
+                                        r.plan().cluster(),
+                                        c -> LoadedModules.of(s, c).needed())
+                                .contains(r.id()))
                 .findFirst()
                 .or(() -> ended.stream().findFirst());
     }

@@ -144,8 +144,10 @@ public final class DoctorService {
     /** Surveys first, so that the other findings rest on fresh observations too. */
     private CompletableFuture<Diagnosis> examine(String cluster, Duration callerWaits) {
         List<Inventory.Cluster> clusters = Futures.unchecked(() -> clusters(cluster));
-        List<CompletableFuture<ServiceDoctor.Result>> surveys =
-                clusters.stream().map(c -> service.examine(c, callerWaits)).toList();
+        List<CompletableFuture<ServiceDoctor.Result>> surveys = clusters.stream()
+                .map(c ->
+                        service.examine(c, callerWaits).thenCombine(doctor.listModules(c), (result, listed) -> result))
+                .toList();
         List<CompletableFuture<ServiceDoctor.Result>> results = Stream.concat(
                         surveys.stream(), clusters.stream().map(copies::examine))
                 .toList();
@@ -177,6 +179,7 @@ public final class DoctorService {
         Diagnosis.Builder b = Diagnosis.newBuilder();
         clusters(cluster).forEach(c -> {
             doctor.cluster(c).forEach(f -> b.addProblems(problem(f)));
+            b.addAllWarnings(doctor.lostFixes(c));
             calendar.cluster(c).forEach(f -> b.addProblems(problem(f)));
             failover.agents(c).ifPresent(f -> b.addProblems(problem(f)));
         });

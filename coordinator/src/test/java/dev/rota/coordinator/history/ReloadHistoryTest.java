@@ -11,12 +11,16 @@ import dev.rota.coordinator.domain.plan.FailurePolicy;
 import dev.rota.coordinator.domain.plan.FailurePolicy.Then;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.explain.ReloadAnswers;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Plans;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.LoadedModules;
 import dev.rota.coordinator.rollout.state.Event.Control;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.catalogue.ReferencedArtifacts;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -97,6 +101,42 @@ class ReloadHistoryTest {
         d.until(r -> r.status().ended());
 
         assertThat(left(d).apart()).isEmpty();
+    }
+
+    @Test
+    void aFixInForceKeepsItsRolloutAndItsFilesUntilTheNextRelease() {
+        Drive d = begun().until(r -> r.status().ended());
+        Plan upgrade = Situation.of("shop", "23.04", "23.10", NODES)
+                .recipeText(t -> t + Reloads.MODULES)
+                .plan();
+        for (int i = 0; i < CoordinatorState.MAX_ROLLOUTS; i++) {
+            d.next("later-" + i, upgrade.withId("plan-" + i))
+                    .control(Control.ABORT)
+                    .until(r -> r.status().ended());
+        }
+        assertThat(d.state().rollouts()).containsKey("r1").doesNotContainKey("later-0");
+        assertThat(ReferencedArtifacts.by(d.state())).containsKey(ARCHIVE.sha256());
+
+        d.next("upgrade", upgrade).until(r -> r.status().ended());
+        assertThat(LoadedModules.of(d.state(), "chat").needed()).isEmpty();
+    }
+
+    @Test
+    void repeatingAReloadRevertsNoLaterFix() {
+        Reloads both = Reloads.of(NODES).from(ARCHIVE);
+        Reloads later = Reloads.of(NODES).from(new ArtifactRef("d".repeat(64), 3, "modules.tar.gz"));
+        for (String n : NODES) {
+            both.module(n, new ObservedModule("carts", "aaaa", "aaaa", "bbbb", Change.CODE, "", false, ""));
+            both.module(n, new ObservedModule("taxes", "eeee", "eeee", "ffff", Change.CODE, "", false, ""));
+            later.module(n, new ObservedModule("carts", "bbbb", "bbbb", "cccc", Change.CODE, "", false, ""));
+        }
+        Drive d = Drive.of(both.situation(), both.plan()).until(r -> r.status().ended());
+        d.next("r2", later.plan()).until(r -> r.status().ended());
+
+        assertThat(ReloadAnswers.of(d.state(), "r1"))
+                .singleElement()
+                .satisfies(
+                        answer -> assertThat(answer.command()).isEqualTo("rota reload chat --from r1 --modules taxes"));
     }
 
     @Test

@@ -167,6 +167,7 @@ public final class ConfigurationMonitor {
         report.clearChanges()
                 .putAllChanges(pending)
                 .addAllPending(bounded(status.pending().keySet()))
+                .setUndoableRollout(store.undoable(product.release()))
                 .setLoaded(files.mayBeLoaded());
         activation(context, current, status, pending.keySet())
                 .ifPresent(needed -> report.setActivation(needed.label()));

@@ -71,6 +71,10 @@ public final class ConfigurationSteps {
                 facts.put(ConfigurationFacts.RESTORED, "yes");
                 current = current(context);
             }
+            if (!order.getUndoneRollout().isEmpty()) {
+                // The files may be months old, and a certificate among them may have expired.
+                validate(order, context, current);
+            }
             required = !order.getActivation().isEmpty() && !returns;
             if (ACTIVATES.contains(phase)) {
                 beginTrial(order, context, current);
@@ -159,7 +163,7 @@ public final class ConfigurationSteps {
             throws IOException, InterruptedException {
         String rollout = order.getId().getRolloutId();
         String occasion = rollout + " " + release(order);
-        Optional<Snapshot> copy = store.of(release(order));
+        Optional<Snapshot> copy = store.before(order.getUndoneRollout(), release(order));
         Set<String> changed = current.changesSince(copy).keySet();
         if (copy.isEmpty() || RememberedValue.read(store.restoredBy()).equals(occasion)) {
             return false;

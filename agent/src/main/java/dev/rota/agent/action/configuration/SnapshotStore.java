@@ -1,6 +1,7 @@
 package dev.rota.agent.action.configuration;
 
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.file.RememberedValue;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +45,22 @@ public final class SnapshotStore {
         return Snapshot.read(directory.resolve("previous"));
     }
 
+    /** The rollout whose files have replaced the {@link #previous} copy of this release; empty if none did. */
+    synchronized String undoable(String release) throws IOException {
+        String rollout = RememberedValue.read(replacedBy());
+        return !rollout.isEmpty()
+                        && previous()
+                                .filter(s -> s.isOf(release) && s.unproven().isEmpty())
+                                .isPresent()
+                ? rollout
+                : "";
+    }
+
+    /** The copy to which a node returns: that from before the {@code undone} rollout if it has one, and otherwise the release's. */
+    synchronized Optional<Snapshot> before(String undone, String release) throws IOException {
+        return !undone.isEmpty() && undone.equals(undoable(release)) ? previous() : of(release);
+    }
+
     synchronized void beginTrial(Snapshot files) throws IOException {
         DurableFiles.directories(directory);
         files.write(trial);
@@ -72,7 +89,9 @@ public final class SnapshotStore {
             seen.good().orElseThrow().write(file(1));
         }
         if (seen.good().filter(old -> !old.files().equals(files.files())).isPresent()) {
+            Files.deleteIfExists(replacedBy());
             seen.good().orElseThrow().write(directory.resolve("previous"));
+            RememberedValue.write(replacedBy(), files.rollout());
         }
         files.write(good);
         Files.deleteIfExists(trial);
@@ -91,6 +110,10 @@ public final class SnapshotStore {
     /** The file with the groups of the product's process. */
     Path groups() {
         return directory.resolve("groups");
+    }
+
+    private Path replacedBy() {
+        return directory.resolve("previous-replaced-by");
     }
 
     private Path file(int age) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
             "Plan a full stop of the node's cluster that restores a backup on the node and keeps the"
                     + " installed release. 'rota nodes backups' lists the backups. If the nodes join each other,"
                     + " all of them get the restored data. The plan shows what is lost; 'rota apply' runs it.",
-            "To also roll back the release, use 'rota plan CLUSTER --rollback-of ROLLOUT'."
+            "To also roll back the release, use 'rota rollback CLUSTER'."
         },
         footer = {
             "  rota nodes restore n2 --dry-run",

@@ -10,6 +10,7 @@ import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
@@ -17,6 +18,12 @@ import picocli.CommandLine.Parameters;
 
 /** The options and checks that {@code rota rollback} and {@code rota recover} share. */
 abstract class RecoveryCommand extends RemoteCommand {
+    /** What only the operator can vouch for, and {@code --yes} does not. */
+    private static final Set<String> NEED_AN_ANSWER = Set.of("MANUAL_STEP", "JOB_LOST", "OUTSIDE");
+
+    /** A rollback needs a few remedies at most, each of which has failed or finished a part of it. */
+    private static final int MAX_REMEDIES = 8;
+
     @Parameters(paramLabel = "CLUSTER", description = "The cluster.")
     String cluster = "";
 
@@ -71,6 +78,29 @@ abstract class RecoveryCommand extends RemoteCommand {
         }
     }
 
+    /**
+     * Adds the next remedy of a rollback to those {@code taken}. Returns false if it needs an answer that {@code --yes} does not give.
+     *
+     * @param unfinished the error if the remedies lead in a circle
+     */
+    final boolean mayTake(Remedy next, Set<Remedy> taken, String unfinished) {
+        requirePermitted(next);
+        if (yes && NEED_AN_ANSWER.contains(next.getPrecondition().getCode())) {
+            context().console().note("rota: --yes does not confirm this; when it is done, run: " + next.getCommand());
+            return false;
+        }
+        if (taken.size() == MAX_REMEDIES || !taken.add(next)) {
+            throw CommandFailure.of(ExitCode.HELD, unfinished, "see: rota recover " + cluster);
+        }
+        return true;
+    }
+
+    /** The exit code of a rollback that has nothing left to undo. */
+    static ExitCode serving(Recovery advice) {
+        boolean serves = !advice.getService().equals("down") && advice.getFailingNodesCount() == 0;
+        return serves ? ExitCode.DONE : ExitCode.HELD;
+    }
+
     final RemedyRunner runner(OperatorClient client, String reason) {
         return new RemedyRunner(context(), client, reason, yes ? Optional.empty() : Optional.of(this::confirm));
     }
@@ -100,8 +130,9 @@ abstract class RecoveryCommand extends RemoteCommand {
 
     /** The remedy as it is now. A question can stay open for hours: its precondition may be met meanwhile, or its cost may change. */
     final Remedy current(OperatorClient client, Remedy shown) {
-        Remedy now = named(client.recovery(cluster), shown.getName())
-                .filter(r -> terms(r).equals(terms(shown)))
+        Remedy now = all(client.recovery(cluster))
+                .filter(r -> r.getName().equals(shown.getName()) && terms(r).equals(terms(shown)))
+                .findFirst()
                 .filter(r -> !r.hasPrecondition()
                         || shown.getPrecondition().getBlocks()
                         || r.getPrecondition().equals(shown.getPrecondition()))
@@ -119,10 +150,12 @@ abstract class RecoveryCommand extends RemoteCommand {
     }
 
     static Optional<Remedy> named(Recovery advice, String name) {
+        return all(advice).filter(remedy -> remedy.getName().equals(name)).findFirst();
+    }
+
+    private static Stream<Remedy> all(Recovery advice) {
         List<Remedy> undo = advice.hasUndo() ? List.of(advice.getUndo()) : List.of();
         return Stream.of(advice.getRemediesList(), advice.getRollbacksList(), undo)
-                .flatMap(List::stream)
-                .filter(remedy -> remedy.getName().equals(name))
-                .findFirst();
+                .flatMap(List::stream);
     }
 }

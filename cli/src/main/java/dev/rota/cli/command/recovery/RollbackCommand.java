@@ -14,25 +14,30 @@ import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code rota rollback}: takes the best checked way to the release before the last upgrade, until that release serves. */
+/** {@code rota rollback}: takes the best checked way to undo a cluster's last change, until that is done. */
 @Command(
         name = "rollback",
-        header = "Return a cluster to the release before its last upgrade.",
+        header = "Undo a cluster's last upgrade, reload or reconfiguration.",
         description = {
-            "Show the least destructive way to the previous release, ask, and follow the work. The upgrade may be"
+            "Name the last change, show the least destructive way to undo it, ask, and follow the work. The change may be"
                     + " running, paused, held, aborted, finished or half rolled back. If there is no way, nothing is"
                     + " changed, and the command exits with code 3.",
             "",
-            "It exits with 0 once the previous release serves, and with 7 if the rollback needs an operator. Run it"
+            "It exits with 0 once the change is undone and the cluster serves, and with 7 if it needs an operator. Run it"
                     + " again to continue after an interruption: it never goes further back, or forward."
         },
-        footer = {"  rota rollback chat", "  rota rollback chat --dry-run", "  rota rollback chat --accept-loss --yes"})
+        footer = {
+            "  rota rollback chat",
+            "  rota rollback chat --dry-run",
+            "  rota rollback chat --of chat-7 --yes",
+            "  rota rollback chat --accept-loss --yes"
+        })
 public final class RollbackCommand extends RecoveryCommand {
-    /** What only the operator can vouch for, and {@code --yes} does not. */
-    private static final Set<String> NEED_AN_ANSWER = Set.of("MANUAL_STEP", "JOB_LOST", "OUTSIDE");
-
-    /** A rollback needs a few remedies at most, each of which has failed or finished a part of it. */
-    private static final int MAX_REMEDIES = 8;
+    @Option(
+            names = "--of",
+            paramLabel = "ROLLOUT",
+            description = "The change to undo. With --yes, it is required if a reload or a reconfiguration came last.")
+    String of = "";
 
     @Option(names = "--dry-run", description = "Only show the way. The viewer role may do this.")
     boolean dryRun;
@@ -40,14 +45,36 @@ public final class RollbackCommand extends RecoveryCommand {
     @Option(
             names = "--to",
             paramLabel = "VERSION",
-            description =
-                    "The release that you expect to return to. Required if a reload or a reconfiguration came after the upgrade.")
+            description = "Undo the last upgrade, if that returns to this release.")
     String to = "";
+
+    @Override
+    public void validate() {
+        if (!of.isEmpty() && !to.isEmpty()) {
+            throw CommandFailure.of(ExitCode.USAGE, "use either --of or --to, not both");
+        }
+    }
 
     @Override
     ExitCode converse(OperatorClient client) throws InterruptedException {
         Recovery advice = acceptLoss ? client.recovery(cluster) : retryFirst(client.recovery(cluster));
-        requireIntended(advice);
+        UndoDialogue undo = new UndoDialogue(this, context(), client, dryRun);
+        if (!of.isEmpty() && !of.equals(advice.getUpgrade())) {
+            return of.equals(advice.getLaterChange()) ? undo.last(advice) : undo.earlier(of);
+        }
+        boolean meansLaterChange =
+                of.isEmpty() && to.isEmpty() && !advice.getLaterChange().isEmpty();
+        if (meansLaterChange && (dryRun || (!yes && canAsk()))) {
+            return undo.last(advice);
+        } else if (meansLaterChange && !advice.getRolledBack()) {
+            throw ambiguous(advice);
+        }
+        requireRelease(advice);
+        return rollBackUpgrade(client, advice);
+    }
+
+    private ExitCode rollBackUpgrade(OperatorClient client, Recovery first) throws InterruptedException {
+        Recovery advice = first;
         if (dryRun) {
             context().show(advice, RecoveryView::rollback);
             if (!advice.getRolledBack()) {
@@ -73,18 +100,8 @@ public final class RollbackCommand extends RecoveryCommand {
             }
             show(advice);
             Remedy best = best(advice);
-            requirePermitted(best);
-            if (yes && NEED_AN_ANSWER.contains(best.getPrecondition().getCode())) {
-                context()
-                        .console()
-                        .note("rota: --yes does not confirm this; when it is done, run: " + best.getCommand());
+            if (!mayTake(best, taken, cluster + " does not serve " + advice.getPreviousRelease() + " yet")) {
                 return ExitCode.HELD;
-            }
-            if (taken.size() == MAX_REMEDIES || !taken.add(best)) {
-                throw CommandFailure.of(
-                        ExitCode.HELD,
-                        cluster + " does not serve " + advice.getPreviousRelease() + " yet",
-                        "see: rota recover " + cluster);
             }
             if (asksWhenPrepared(best)) {
                 result = runner.runUnconfirmed(best);
@@ -97,33 +114,27 @@ public final class RollbackCommand extends RecoveryCommand {
             }
         }
         show(advice);
-        boolean serves = !advice.getService().equals("down") && advice.getFailingNodesCount() == 0;
-        return serves ? ExitCode.DONE : ExitCode.HELD;
+        return serving(advice);
     }
 
-    /** An operator who has just reloaded or reconfigured probably wants to undo that, and does not expect a downgrade. */
-    private void requireIntended(Recovery advice) {
+    private void requireRelease(Recovery advice) {
         String previous = advice.getPreviousRelease();
-        if (!to.isEmpty()) {
-            if (!previous.isEmpty() && !Version.tryParse(to).equals(Version.tryParse(previous))) {
-                throw CommandFailure.refused(
-                        RefusalCode.NOT_NOW.name(),
-                        "a rollback of " + cluster + " leads to " + previous + ", not to " + to);
-            }
-            return;
+        if (!to.isEmpty() && !previous.isEmpty() && !Version.tryParse(to).equals(Version.tryParse(previous))) {
+            throw CommandFailure.refused(
+                    RefusalCode.NOT_NOW.name(),
+                    "a rollback of " + cluster + " leads to " + previous + ", not to " + to);
         }
-        if (advice.getLaterChange().isEmpty() || advice.getRolledBack()) {
-            return;
-        }
+    }
+
+    /** Nobody would read which change is meant, and a program may expect either. */
+    private CommandFailure ambiguous(Recovery advice) {
         show(advice, page -> RecoveryView.laterChange(advice, page));
         boolean couldDowngrade = advice.getRollbacksCount() > 0;
         CommandFailure refusal = CommandFailure.refused(
                 (couldDowngrade ? RefusalCode.ROLLOUT_TOO_OLD : RefusalCode.NOTHING_TO_TAKE_BACK).name(),
-                "the last change of " + cluster + " installed no release, so nothing was rolled back");
-        throw couldDowngrade
-                ? refusal.hint(
-                        "to go back to " + previous + " instead, run: rota rollback " + cluster + " --to " + previous)
-                : refusal;
+                "the last change of " + cluster
+                        + " installed no release, so it must be named; nothing was rolled back");
+        return couldDowngrade ? refusal.hint(RecoveryView.downgrade(advice)) : refusal;
     }
 
     /** A held rollback may have failed for a cause that the operator has since fixed. Retrying it loses nothing, unlike a restore. */

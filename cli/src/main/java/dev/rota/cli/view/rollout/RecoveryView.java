@@ -60,12 +60,46 @@ public final class RecoveryView {
         return addLaterChange(advice, trouble(advice, page)).toString();
     }
 
+    /** The same before the question whether to undo it. */
+    public static String undo(Recovery advice, Page page) {
+        Text text = addLastChange(advice, trouble(advice, page));
+        return (advice.hasUndo() ? add("", advice.getUndo(), text).line("") : text).toString();
+    }
+
+    /** The end of an undo. */
+    public static String undone(Recovery advice, String change, Page page) {
+        Text text = trouble(advice, page).line(TextWidth.printable(change + " is undone."));
+        if (advice.getRollbacksCount() > 0) {
+            text.line(TextWidth.printable("To undo the upgrade before it as well, run: " + upgradeCommand(advice)));
+        }
+        return text.toString();
+    }
+
+    /** The hint for an operator who may have meant the upgrade. */
+    public static String downgrade(Recovery advice) {
+        return "to return to " + advice.getPreviousRelease() + " instead, run: " + upgradeCommand(advice);
+    }
+
+    private static String upgradeCommand(Recovery advice) {
+        return "rota rollback " + advice.getCluster() + " --of " + advice.getUpgrade();
+    }
+
+    private static Text addLastChange(Recovery advice, Text text) {
+        return text.field(
+                "last change",
+                advice.getLastChange().isEmpty()
+                        ? advice.getLaterChange()
+                        : TimeFormat.readable(advice.getLastChange()));
+    }
+
     private static Text addLaterChange(Recovery advice, Text text) {
-        text.field("last change", advice.getLaterChange() + ", which kept the release");
+        addLastChange(advice, text);
         if (advice.hasUndo()) {
             command(advice.getUndo(), add("", advice.getUndo(), text));
+        } else if (advice.getUndone()) {
+            text.field("undo", "done");
         } else {
-            text.field("undo", "Rota has found no way to undo it now; see: rota why " + advice.getLaterChange());
+            text.field("no undo", advice.getUndoObstacle().getSentence());
         }
         return text.line("");
     }
@@ -92,7 +126,7 @@ public final class RecoveryView {
             return text.toString();
         }
         Remedy best = advice.getRollbacks(0);
-        add("", best, text);
+        add("", best, addLastChange(advice, text));
         obstacles.stream().limit(1).forEach(o -> text.field("because", o.getSentence()));
         return text.line("").toString();
     }

@@ -107,7 +107,13 @@ class RecoveryCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"rollback chat --yes, 3", "rollback chat --yes --to 23.04, 3", "rollback chat --yes --to 23.10, 0"})
+    @CsvSource({
+        "rollback chat --yes, 3",
+        "rollback chat --yes --to 23.04, 3",
+        "rollback chat --yes --to 23.10, 0",
+        "rollback chat --yes --of chat-7, 0",
+        "rollback chat --yes --of chat-7 --to 23.10, 2"
+    })
     void afterAReloadADowngradeMustBeNamed(String command, int exitCode) {
         rota.operator.recoveries(
                 trouble(UNDO).toBuilder().setLaterChange("chat-8").build(), DONE);
@@ -115,6 +121,20 @@ class RecoveryCommandsTest {
 
         assertThat(rota.line(command).exitCode()).isEqualTo(exitCode);
         assertThat(changes()).hasSize(exitCode == 0 ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--yes, 3, 0", "--of chat-8, 2, 0", "--dry-run, 0, 0", "--of chat-8 --yes, 0, 1"})
+    void aReloadIsUndoneOnlyIfItIsNamed(String options, int exitCode, int changes) {
+        Recovery reloaded =
+                trouble(RESTORE).toBuilder().setLaterChange("chat-8").build();
+        rota.operator.recoveries(
+                reloaded.toBuilder().setUndo(UNDO).build(),
+                reloaded.toBuilder().setService("serving").setUndone(true).build());
+        rota.operator.rollout(in("rolled-back"));
+
+        assertThat(rota.line("rollback chat " + options).exitCode()).isEqualTo(exitCode);
+        assertThat(changes()).hasSize(changes);
     }
 
     @Test

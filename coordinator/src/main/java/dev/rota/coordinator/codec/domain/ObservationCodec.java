@@ -105,7 +105,8 @@ public final class ObservationCodec {
                 List.copyOf(c.getExpiriesList()),
                 c.getError(),
                 Optional.of(Instant.ofEpochSecond(c.getLastGood().getSeconds())).filter(any -> c.hasLastGood()),
-                c.getLoaded());
+                c.getLoaded(),
+                c.getUndoableRollout());
     }
 
     private static Optional<Survey> survey(Observation o) {

@@ -89,8 +89,10 @@ final class OperationCodec {
     }
 
     private static ReconfigurationRecord.Builder encode(Reconfiguration r) {
-        ReconfigurationRecord.Builder b =
-                ReconfigurationRecord.newBuilder().setRestart(r.restart()).setLastGood(r.lastGood());
+        ReconfigurationRecord.Builder b = ReconfigurationRecord.newBuilder()
+                .setRestart(r.restart())
+                .setLastGood(r.lastGood())
+                .setRollbackOf(r.rollbackOf().orElse(""));
         r.nodes()
                 .forEach((node, c) -> b.addNodesBuilder()
                         .setNode(node)
@@ -115,7 +117,11 @@ final class OperationCodec {
                     n.getNode(),
                     new Reconfiguration.Change(activation, n.getDigest(), files, List.copyOf(n.getPendingList())));
         }
-        return new Reconfiguration(nodes, r.getRestart(), r.getLastGood());
+        return new Reconfiguration(
+                nodes,
+                r.getRestart(),
+                r.getLastGood(),
+                Optional.of(r.getRollbackOf()).filter(id -> !id.isEmpty()));
     }
 
     static PlanRequest decode(OperationRecord r) {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param error what could not be determined
  * @param lastGood when the copy was taken to which the changed files can return
  * @param loaded the product may have read the changed files
+ * @param undoable the rollout that activated the last good files, if the agent has those from before it; otherwise empty
  */
 public record ObservedConfiguration(
         String digest,
@@ -31,10 +32,17 @@ public record ObservedConfiguration(
         List<String> expiries,
         String error,
         Optional<Instant> lastGood,
-        boolean loaded) {
+        boolean loaded,
+        String undoable) {
     /** Whether edits can be undone. */
     public boolean restorable() {
         return !changes.isEmpty() && lastGood.isPresent();
+    }
+
+    /** The report with other changes, which the product has read. */
+    public ObservedConfiguration withChanges(SortedMap<String, String> other, Optional<Activation> needed) {
+        return new ObservedConfiguration(
+                digest, files, other, pending, needed, problems, expiries, error, lastGood, true, undoable);
     }
 
     /** Names the changed files and the pending settings. */

@@ -19,10 +19,18 @@ import java.util.TreeMap;
  * @param nodes those that take a turn
  * @param restart the operator has asked for restarts where a reload would do
  * @param lastGood the files first return to their last good copies
+ * @param rollbackOf with {@code lastGood}: the reconfiguration that it undoes. A node that has accepted that one returns to the copy before
  */
-public record Reconfiguration(SortedMap<String, Change> nodes, boolean restart, boolean lastGood) implements Operation {
+public record Reconfiguration(
+        SortedMap<String, Change> nodes, boolean restart, boolean lastGood, Optional<String> rollbackOf)
+        implements Operation {
     public Reconfiguration {
         nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+    }
+
+    /** One that undoes no other. */
+    public Reconfiguration(SortedMap<String, Change> nodes, boolean restart, boolean lastGood) {
+        this(nodes, restart, lastGood, Optional.empty());
     }
 
     /**

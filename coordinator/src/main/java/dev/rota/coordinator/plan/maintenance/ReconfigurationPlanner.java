@@ -22,6 +22,7 @@ import dev.rota.coordinator.plan.PlanInputs;
 import dev.rota.coordinator.plan.PlanRequest;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.PlanResult.Refused;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -30,27 +31,91 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Decides which nodes have a configuration to activate, and how. {@link RestartPlanner} gives them their turns. */
 public final class ReconfigurationPlanner {
     private final PlanInputs in;
     private final PlanRequest request;
     private final OperationRequest.Reconfigure choice;
+    private final Optional<Past> past;
     private final SortedMap<String, ObservedConfiguration> seen = new TreeMap<>();
 
-    private ReconfigurationPlanner(PlanInputs in, PlanRequest request, OperationRequest.Reconfigure choice) {
+    /**
+     * The reconfiguration to undo.
+     *
+     * @param accepted the nodes whose last good files it has become, and that are not rolled back yet
+     */
+    public record Past(String rollout, Reconfiguration change, Set<String> accepted) {}
+
+    private ReconfigurationPlanner(
+            PlanInputs in, PlanRequest request, OperationRequest.Reconfigure choice, Optional<Past> past) {
         this.in = in;
+        this.past = past;
         this.request = request;
         this.choice = choice;
         in.observations().values().stream()
                 .filter(o -> request.options().selection().includes(o.node()))
-                .forEach(o -> o.configuration().ifPresent(c -> seen.put(o.node(), c)));
+                .forEach(o -> o.configuration()
+                        .ifPresent(c -> seen.put(
+                                o.node(), past.map(p -> toUndo(p, o.node(), c)).orElse(c))));
+    }
+
+    /** The node's report as if the files of that reconfiguration were pending edits. A node that it did not concern keeps its edits. */
+    private static ObservedConfiguration toUndo(Past past, String node, ObservedConfiguration c) {
+        Reconfiguration.Change done = past.change().nodes().get(node);
+        if (done == null || done.files().isEmpty()) {
+            return c.withChanges(new TreeMap<>(), Optional.empty());
+        }
+        if (!c.undoable().equals(past.rollout())) {
+            return c;
+        }
+        SortedMap<String, String> files = new TreeMap<>(c.changes());
+        files.putAll(done.files());
+        return c.withChanges(
+                files,
+                Stream.concat(Stream.of(done.activation()), c.activation().stream())
+                        .max(Comparator.naturalOrder()));
+    }
+
+    /** Why a node that has accepted the files cannot return to those before them. */
+    private Optional<Refused> withoutPreviousCopy(Past undone) {
+        for (String node : undone.accepted()) {
+            ObservedConfiguration c = seen.get(node);
+            if (c != null && !c.undoable().equals(undone.rollout())) {
+                boolean onlySettings = Optional.ofNullable(
+                                undone.change().nodes().get(node))
+                        .filter(done -> done.files().isEmpty())
+                        .isPresent();
+                return Optional.of(new Refused(
+                        RefusalCode.NO_LAST_GOOD,
+                        onlySettings
+                                ? undone.rollout() + " activated settings that are in no file of " + node
+                                        + "; change them back, and run 'rota reconfigure "
+                                        + in.cluster().name() + "'"
+                                : node + " has no copy from directly before " + undone.rollout()
+                                        + ": its files have changed since, or its agent was older than 1.4.0. 'rota-agent configuration --restore --previous' there restores the copy before the last good one, for 'rota reconfigure "
+                                        + in.cluster().name() + "'"));
+            }
+        }
+        return Optional.empty();
     }
 
     public static PlanResult plan(PlanInputs in, PlanRequest request, OperationRequest.Reconfigure choice) {
+        return plan(in, request, choice, Optional.empty());
+    }
+
+    /** Plans the return to the files from before a reconfiguration, also on the nodes where they are still pending. */
+    public static PlanResult undo(PlanInputs in, PlanRequest request, Past past) {
+        return plan(in, request, new OperationRequest.Reconfigure(past.change().restart(), true), Optional.of(past));
+    }
+
+    private static PlanResult plan(
+            PlanInputs in, PlanRequest request, OperationRequest.Reconfigure choice, Optional<Past> past) {
         boolean revives =
                 choice.lastGood() && !in.unanswering().isEmpty() && !in.recipe().acceptsStoppedNodes();
-        return new ReconfigurationPlanner(revives ? in.withRecipe(asMember(in.recipe())) : in, request, choice).plan();
+        return new ReconfigurationPlanner(revives ? in.withRecipe(asMember(in.recipe())) : in, request, choice, past)
+                .plan();
     }
 
     /** A node that is down can neither be backed up nor leave. It is started as the member that it still is. */
@@ -61,13 +126,20 @@ public final class ReconfigurationPlanner {
     }
 
     private PlanResult plan() {
-        Optional<Refused> refused =
-                new SameVersionPlan(in, request).refused(false).or(this::unfit);
+        Optional<Refused> refused = new SameVersionPlan(in, request)
+                .refused(false)
+                .or(() -> past.flatMap(this::withoutPreviousCopy))
+                .or(this::unfit);
         if (refused.isPresent()) {
             return refused.get();
         }
         SortedMap<String, Activation> needed = new TreeMap<>();
         seen.forEach((node, c) -> activation(node, c).ifPresent(a -> needed.put(node, a)));
+        if (needed.isEmpty() && past.isPresent()) {
+            return new Refused(
+                    RefusalCode.NOTHING_TO_TAKE_BACK,
+                    "no node has a file that rollout " + past.get().rollout() + " activated");
+        }
         if (needed.isEmpty()) {
             return new Refused(
                     RefusalCode.NOTHING_CHANGED,
@@ -104,11 +176,26 @@ public final class ReconfigurationPlanner {
                     new Reconfiguration.Change(
                             activation, c.digest(), c.changes(), choice.lastGood() ? List.of() : c.pending()));
         });
-        Reconfiguration change = new Reconfiguration(nodes, choice.restart(), choice.lastGood());
+        Reconfiguration change =
+                new Reconfiguration(nodes, choice.restart(), choice.lastGood(), past.map(Past::rollout));
         PlanResult result = RestartPlanner.plan(in, request, change);
         return result instanceof PlanResult.Planned planned
-                ? new PlanResult.Planned(explained(planned.plan(), change))
+                ? new PlanResult.Planned(explained(planned.plan(), change).withWarnings(laterEdits()))
                 : result;
+    }
+
+    private List<String> laterEdits() {
+        List<String> nodes = past.stream()
+                .flatMap(undone -> undone.accepted().stream())
+                .filter(node -> Optional.ofNullable(in.observations().get(node))
+                        .flatMap(NodeObservation::configuration)
+                        .filter(c -> !c.changes().isEmpty())
+                        .isPresent())
+                .toList();
+        return nodes.isEmpty()
+                ? List.of()
+                : List.of("it also replaces the edits made since on " + NameLists.text(nodes)
+                        + ", and keeps them among the rejected files");
     }
 
     private Optional<Refused> unfit() {

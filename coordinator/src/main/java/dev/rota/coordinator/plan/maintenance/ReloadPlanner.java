@@ -115,10 +115,7 @@ public final class ReloadPlanner {
                 "",
                 loading.firstTurn() + 1,
                 "check that users can log in on " + first + ", which Rota does not test",
-                List.of(
-                        "If they cannot, do not confirm, and undo the reload:",
-                        "rota rollouts abort " + cluster.name(),
-                        "rota recover " + cluster.name() + " --choose take-back"),
+                List.of("If they cannot, do not confirm, and undo the reload:", "rota rollback " + cluster.name()),
                 Optional.empty());
         return plan.withManual(Stream.concat(plan.evidence().manual().stream(), Stream.of(question))
                 .toList());

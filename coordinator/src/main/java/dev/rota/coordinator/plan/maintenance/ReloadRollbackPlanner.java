@@ -77,11 +77,15 @@ public final class ReloadRollbackPlanner {
                             : notes.get(0).sentence());
         }
         // Plans of earlier releases do not say this themselves.
-        boolean fetches = plan.batches().stream().flatMap(Plan.Batch::steps).anyMatch(s -> s.phase() == Phase.STAGE);
-        boolean sent = plan.reload().flatMap(Reload::artifact).isPresent();
-        return fetches && !sent
+        return usedInstalledFiles(plan)
                 ? Optional.of("the previous files were not kept, because they were replaced before the rollout started")
                 : Optional.empty();
+    }
+
+    /** Whether the reload took files that were on the nodes already, although its recipe could have fetched them. */
+    public static boolean usedInstalledFiles(Plan plan) {
+        boolean fetches = plan.batches().stream().flatMap(Plan.Batch::steps).anyMatch(s -> s.phase() == Phase.STAGE);
+        return fetches && plan.reload().flatMap(Reload::artifact).isEmpty();
     }
 
     private Optional<Refused> refused() {

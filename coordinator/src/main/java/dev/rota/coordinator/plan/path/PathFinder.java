@@ -59,7 +59,7 @@ public final class PathFinder {
                     older + ", and the recipe of " + recipe.name()
                             + " does not allow downgrades"
                             + (recipe.downgrade().withinSeries() ? " to another series" : "")
-                            + "; 'rota plan --rollback-of ROLLOUT' rolls back an upgrade",
+                            + "; 'rota rollback' undoes an upgrade",
                     List.of());
         }
         if (!allowed) {

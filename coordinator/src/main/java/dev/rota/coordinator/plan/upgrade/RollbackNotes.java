@@ -118,12 +118,12 @@ final class RollbackNotes {
 
     private void wholeHop(Recipe recipe, Hop hop, HopProgress planned, Verdict verdict) {
         if (!verdict.possible()) {
-            cannot("a plan with --rollback-of is refused once the data has changed: " + verdict.why());
+            cannot("'rota rollback' is refused once the data has changed: " + verdict.why());
         } else if (verdict.reversibility() == Reversibility.REVERSIBLE) {
             can(
                     recipe.downgradeAllowed(hop.from(), hop.to())
                             ? recipe.name() + " can be downgraded to " + hop.from() + " with --allow-downgrade"
-                            : "a plan with --rollback-of returns to " + hop.from() + " without a restore");
+                            : "'rota rollback' returns to " + hop.from() + " without a restore");
         } else if (planned.phases().contains(Phase.CONTRACT)) {
             cannot(
                     "after the contract SQL, " + hop.from()
@@ -175,11 +175,11 @@ final class RollbackNotes {
             return "it must be restored manually, because the recipe does not define how";
         }
         if (BatchLayout.joins(recipe)) {
-            return "a plan with --rollback-of restores it if needed; a node rolled back alone gets its data from its peers";
+            return "'rota rollback' restores it if needed; a node rolled back alone gets its data from its peers";
         }
         return recipe.clustering().dataShared()
-                ? "a plan with --rollback-of restores it; a node rolled back alone keeps the shared data"
-                : "rolling back a node restores it, as does a plan with --rollback-of";
+                ? "'rota rollback' restores it; a node rolled back alone keeps the shared data"
+                : "rolling back a node restores it, as does 'rota rollback'";
     }
 
     private void can(String sentence) {

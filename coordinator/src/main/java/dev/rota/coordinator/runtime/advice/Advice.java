@@ -2,6 +2,7 @@ package dev.rota.coordinator.runtime.advice;
 
 import dev.rota.coordinator.runtime.advice.model.Remedy;
 import dev.rota.coordinator.runtime.advice.model.Rollbacks;
+import dev.rota.coordinator.runtime.advice.model.Undo;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +24,4 @@ public record Advice(
         List<Remedy> remedies,
         Set<String> shortlist,
         Rollbacks rollbacks,
-        Optional<LaterChange> laterChange) {
-    /** A reload or a reconfiguration that is the cluster's last change, and the way to undo it. */
-    public record LaterChange(String rollout, Optional<Remedy> undo) {}
-}
+        Optional<Undo> laterChange) {}

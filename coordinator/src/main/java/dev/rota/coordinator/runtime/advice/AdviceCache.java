@@ -45,7 +45,8 @@ public final class AdviceCache {
                 observer.survey(cluster)
                         .thenCompose(seen -> moving && !moving(cluster)
                                 ? observer.survey(cluster)
-                                : CompletableFuture.completedFuture(seen)));
+                                : CompletableFuture.completedFuture(seen))
+                        .thenCombine(adviser.situations().doctor().listModules(cluster), (seen, listed) -> seen));
     }
 
     /** Advice from the caller's survey. */

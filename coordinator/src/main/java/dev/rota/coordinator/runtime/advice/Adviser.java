@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.advice;
 
+import com.google.common.collect.Lists;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.advice.check.RemedyCheck;
@@ -7,9 +8,9 @@ import dev.rota.coordinator.runtime.advice.check.SuspectEdits;
 import dev.rota.coordinator.runtime.advice.model.Downtime;
 import dev.rota.coordinator.runtime.advice.model.Remedy;
 import dev.rota.coordinator.runtime.advice.model.RemedyRanking;
-import dev.rota.coordinator.runtime.advice.model.RemedyType;
 import dev.rota.coordinator.runtime.advice.model.Rollbacks;
 import dev.rota.coordinator.runtime.advice.model.Situation;
+import dev.rota.coordinator.runtime.advice.model.Undo;
 import dev.rota.coordinator.runtime.advice.source.ControlRemedies;
 import dev.rota.coordinator.runtime.advice.source.FinishSearch;
 import dev.rota.coordinator.runtime.advice.source.ManualRemedies;
@@ -17,6 +18,7 @@ import dev.rota.coordinator.runtime.advice.source.RejoinRemedies;
 import dev.rota.coordinator.runtime.advice.source.ReloadRemedies;
 import dev.rota.coordinator.runtime.advice.source.RepairRemedies;
 import dev.rota.coordinator.runtime.advice.source.RollbackSearch;
+import dev.rota.coordinator.runtime.advice.source.UndoRemedies;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.wire.operator.v1.RemedyStep;
@@ -43,17 +45,22 @@ import java.util.stream.Stream;
 public record Adviser(SituationReader situations, RemedyCheck check) {
     public CompletableFuture<Advice> advise(Inventory.Cluster cluster, ClusterObserver.Report survey) throws Refusal {
         Situation s = situations.read(cluster, survey);
-        ReloadRemedies reloads = new ReloadRemedies(s, check.plans());
-        return reloads.ofIncompleteReload()
-                .thenCombine(reloads.undoLastChange(), (ofIncomplete, undo) -> advise(s, ofIncomplete, undo));
+        List<Remedy> accepted = check.accepted(s, drafts(s));
+        return new ReloadRemedies(s, check.plans())
+                .find()
+                .thenCombine(
+                        new UndoRemedies(s, check.plans()).find(accepted),
+                        (reloads, undo) -> advise(s, accepted, reloads, undo));
     }
 
-    private Advice advise(Situation s, List<Remedy> reloads, Optional<Remedy> undo) {
-        List<Remedy> checked = new ArrayList<>(check.accepted(s, drafts(s)));
+    private Advice advise(Situation s, List<Remedy> accepted, List<Remedy> reloads, Optional<Undo> undo) {
+        List<Remedy> checked = new ArrayList<>(accepted);
         checked.addAll(reloads);
         // A change that passed its gates can still be the cause of smoke tests that fail now.
-        undo.filter(any -> reloads.isEmpty() && !s.failingSmokeTests().isEmpty())
-                .ifPresent(checked::add);
+        undo.flatMap(Undo::way)
+                .filter(way -> s.working().isEmpty() && !s.failingSmokeTests().isEmpty())
+                .filter(way -> reloads.stream().noneMatch(other -> other.type() == way.type()))
+                .ifPresent(way -> checked.add(accepted.size(), way));
         List<Remedy> useful = RemedyFilter.withoutRedundant(s, checked);
         // 'rota rollback' needs these also if nothing is wrong.
         Rollbacks rollbacks = RollbackSearch.find(s, check.plans(), useful);
@@ -64,14 +71,9 @@ public record Adviser(SituationReader situations, RemedyCheck check) {
                 .sorted(RemedyRanking.of(s))
                 .map(remedy -> annotated(s, remedy))
                 .toList();
-        List<Remedy> ways =
-                rollbacks.ways().stream().map(remedy -> annotated(s, remedy)).toList();
-        Optional<Advice.LaterChange> later = s.lastChangeWithinRelease()
-                .map(r -> new Advice.LaterChange(
-                        r.id(),
-                        undo.or(() -> ranked.stream()
-                                .filter(Adviser::undoesActiveChange)
-                                .findFirst())));
+        List<Remedy> ways = rollbacks.ways().stream()
+                .map(remedy -> annotated(s, withLaterPatch(s, remedy)))
+                .toList();
         return new Advice(
                 s.name(),
                 s.active().map(RolloutState::id),
@@ -81,13 +83,19 @@ public record Adviser(SituationReader situations, RemedyCheck check) {
                 ranked,
                 Shortlist.of(s, ranked),
                 new Rollbacks(rollbacks.upgrade(), rollbacks.complete(), ways, rollbacks.obstacles()),
-                later);
+                undo);
     }
 
-    private static boolean undoesActiveChange(Remedy remedy) {
-        return remedy.type() == RemedyType.ROLLBACK_ALL
-                || remedy.type() == RemedyType.ROLLBACK
-                || remedy.type() == RemedyType.LAST_GOOD;
+    /** An operator who rolls back after a patch may expect the old packages. */
+    private static Remedy withLaterPatch(Situation s, Remedy rollback) {
+        return Lists.reverse(s.rollouts()).stream()
+                .takeWhile(r -> r.plan().operation().keepsReleaseAndData())
+                .filter(r -> r.plan().patch().isPresent() && !r.untouched())
+                .findFirst()
+                .map(patch -> "the patch " + patch.id() + " came later, and its packages are not downgraded")
+                .map(warning -> rollback.withWarnings(Stream.concat(rollback.warnings().stream(), Stream.of(warning))
+                        .toList()))
+                .orElse(rollback);
     }
 
     /** No new plan is drafted while a rollout is changing the nodes, or if its abort would. */
@@ -125,7 +133,10 @@ public record Adviser(SituationReader situations, RemedyCheck check) {
                 .anyMatch(r -> r.plan().returnsToOlder() || !r.rollbacks().isEmpty());
         offered.addAll(turnedBack ? back : finish);
         offered.addAll(turnedBack ? finish : back);
-        new ManualRemedies(s).find().forEach(manual -> offered.add(RemedyFilter.behindRejoin(s, manual, checked)));
+        new ManualRemedies(s)
+                .find().stream()
+                        .filter(manual -> !RemedyFilter.repeatsCompletion(manual, checked))
+                        .forEach(manual -> offered.add(RemedyFilter.behindRejoin(s, manual, checked)));
 
         // Among last resorts, the abort is the one that does no further harm.
         boolean onlyLastResorts = offered.stream().allMatch(remedy -> remedy.lastResort() || remedy.unrelated());

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.advice;
 
+import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -72,6 +73,14 @@ final class RemedyFilter {
         return canRejoin(checked) && (joinsManually || cannotSimplyStart || failsApart)
                 ? manual.despite(Drawback.RISKS_DATA)
                 : manual;
+    }
+
+    /** Whether the manual work is only the command of a checked remedy that completes the reload. */
+    static boolean repeatsCompletion(Remedy manual, List<Remedy> checked) {
+        return manual.precondition()
+                        .filter(task -> task.code().equals(DiagnosticCode.MODULES_DIFFER.name()))
+                        .isPresent()
+                && checked.stream().anyMatch(other -> other.type() == RemedyType.COMPLETE);
     }
 
     /** The answer that simply continues the active rollout, if nothing speaks against it. A running rollout may wait for what blocks it. */

@@ -6,6 +6,7 @@ import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.history.ReloadHistory;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.LoadedModules;
 import dev.rota.coordinator.port.ArtifactStore.StoredArtifact;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.Set;
@@ -36,14 +37,15 @@ public final class ReferencedArtifacts {
         return all;
     }
 
-    /** Archives of modules that a plan may still need, or a rollout that has not ended or has not reached all nodes. */
+    /** Archives of modules that a plan may still need, or a rollout that has not ended, has not reached all nodes or is in force. */
     static Stream<Release.ArtifactRef> modules(CoordinatorState s) {
         Set<String> open = s.rollouts().values().stream()
                 .map(RolloutState::plan)
                 .filter(p -> p.reload().flatMap(Reload::artifact).isPresent())
                 .map(Plan::cluster)
                 .distinct()
-                .flatMap(cluster -> ReloadHistory.of(s, cluster).open().stream())
+                .flatMap(cluster -> Stream.concat(
+                        ReloadHistory.of(s, cluster).open().stream(), LoadedModules.of(s, cluster).needed().stream()))
                 .collect(Collectors.toSet());
         Set<String> over = s.rollouts().values().stream()
                 .filter(r -> r.status().ended() && !open.contains(r.id()))

@@ -25,6 +25,7 @@ import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Patch;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.RollbackSource;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -526,6 +527,9 @@ public final class Dispatcher {
                         .map(Activation::label)
                         .orElse(""))
                 .setLastGood(restoresConfiguration(plan, step))
+                .setUndoneRollout(plan.reconfiguration()
+                        .flatMap(Reconfiguration::rollbackOf)
+                        .orElse(""))
                 .setModules(plan.reload().isPresent());
         Optional<Release.ArtifactRef> artifact = plan.reload().isPresent()
                 ? plan.reload().flatMap(Reload::artifact)

@@ -10,6 +10,7 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.ReloadAnswers;
 import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.SelfUpgradeExclusion;
@@ -39,6 +40,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Diagnoses problems that need an operator, from the committed state and the latest agent reports. */
@@ -129,8 +131,10 @@ public final class Doctor {
         }
         Optional<RolloutState> active = state.get().active(cluster.name());
         active.flatMap(this::waits).ifPresent(all::add);
-        if (active.isEmpty()) {
+        if (active.map(ClusterQueue::waitsToBegin).orElse(true)) {
             all.addAll(modules(cluster));
+        }
+        if (active.isEmpty()) {
             advice(cluster).ifPresent(advice -> all.addAll(data(cluster, advice)));
             unfinishedFinalize(cluster.name()).ifPresent(all::add);
             repairs.recipe(cluster)
@@ -299,9 +303,9 @@ public final class Doctor {
                         DiagnosticCode.MODULES_DIFFER.name(),
                         a.sentence(),
                         a.reload(),
-                        ReloadAnswers.advice(state.get(), a.reload()))));
+                        ReloadAnswers.advice(ReloadAnswers.ofDifference(state.get(), cluster.name(), a.reload())))));
         found.stale().forEach((node, s) -> {
-            String advice = ReloadAnswers.advice(state.get(), s.reload());
+            String advice = ReloadAnswers.advice(ReloadAnswers.of(state.get(), s.reload()));
             all.add(module(
                     cluster,
                     node,
@@ -314,6 +318,19 @@ public final class Doctor {
                             : advice));
         });
         return all;
+    }
+
+    /** Asks the agents for the modules that the findings compare. */
+    public CompletableFuture<Void> listModules(Inventory.Cluster cluster) {
+        return moduleWatch.refresh(cluster);
+    }
+
+    /** Warns of the hot fixes that all nodes have lost. An operator may have removed them on purpose. */
+    public List<String> lostFixes(Inventory.Cluster cluster) {
+        return moduleWatch.of(cluster).lost().stream()
+                .map(id -> "no node has the modules of reload " + id + " any more; if they are still needed, "
+                        + ReloadAnswers.advice(ReloadAnswers.ofDifference(state.get(), cluster.name(), id)))
+                .toList();
     }
 
     private static Finding module(

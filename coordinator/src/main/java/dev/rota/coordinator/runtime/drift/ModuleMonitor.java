@@ -2,9 +2,7 @@ package dev.rota.coordinator.runtime.drift;
 
 import dev.rota.coordinator.codec.domain.ReloadCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
-import dev.rota.coordinator.domain.inventory.ModuleDigests;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
-import dev.rota.coordinator.domain.inventory.ObservedModule;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
 import dev.rota.coordinator.history.ReloadHistory;
 import dev.rota.coordinator.history.ReloadHistory.Apart;
@@ -15,26 +13,27 @@ import dev.rota.coordinator.runtime.agents.AgentQueries;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Tracks module inconsistencies left by reloads. While nodes differ, the leader polls them to detect manual fixes.
- * Thread-safe.
+ * Tracks the modules that reloads and hot fixes have changed. The leader asks the agents for them when a node changes, and polls while
+ * nodes differ, to detect manual fixes. Thread-safe.
  */
 public final class ModuleMonitor {
     /** The polling interval for a cluster whose nodes differ. */
     static final Duration PAUSE = Duration.ofMinutes(1);
+
+    /** The interval while a fix is in force and nothing is seen to change. */
+    static final Duration QUIET_PAUSE = Duration.ofHours(1);
 
     private final Supplier<Inventory> inventory;
     private final Supplier<CoordinatorState> state;
@@ -58,8 +57,17 @@ public final class ModuleMonitor {
         this.clock = clock;
     }
 
-    /** The modules that a cluster's agents reported, by node. */
-    private record Said(Instant at, SortedMap<String, ObservedModules> lists) {}
+    /**
+     * The modules that a cluster's agents reported, by node.
+     *
+     * @param names those that were asked for; empty for all
+     * @param nodes what was known of the nodes at that time
+     */
+    private record Said(Instant at, List<String> names, List<?> nodes, SortedMap<String, ObservedModules> lists) {
+        boolean covers(String module) {
+            return names.isEmpty() || names.contains(module);
+        }
+    }
 
     /**
      * A node's modules whose files may differ from the running code.
@@ -81,12 +89,13 @@ public final class ModuleMonitor {
     /**
      * The module inconsistencies of a cluster.
      *
-     * @param apart modules whose versions differ between nodes since a reload; empty during a rollout
+     * @param apart modules whose versions differ between nodes since a reload or a hot fix; empty during a rollout
      * @param stale the modules whose running code may differ from their files, by node
+     * @param lost the reloads that are not undone, although every node runs the code from before them
      */
-    public record Findings(List<Apart> apart, SortedMap<String, Stale> stale) {}
+    public record Findings(List<Apart> apart, SortedMap<String, Stale> stale, SortedSet<String> lost) {}
 
-    /** Queries the agents of clusters whose nodes differ, once the polling interval has passed. */
+    /** Queries the agents of the clusters whose last answers may be outdated. */
     public void poll() {
         Instant now = clock.now();
         long ended =
@@ -98,16 +107,35 @@ public final class ModuleMonitor {
         next = now.plus(PAUSE);
         endedBefore = ended;
         for (Inventory.Cluster c : inventory.get().clusters()) {
-            SortedSet<String> names = new TreeSet<>();
-            ReloadHistory.of(state.get(), c.name())
-                    .apart()
-                    .forEach(a -> names.addAll(a.runs().keySet()));
-            if (names.isEmpty()) {
-                said.remove(c.name());
-            } else {
-                var unused = ask(c, List.copyOf(names));
+            ReloadHistory left = ReloadHistory.of(state.get(), c.name());
+            ModuleComparison compared = comparison(c, left);
+            boolean current = news(c, left)
+                    .filter(s -> s.nodes().equals(nodeStates(c))
+                            && compared.names().stream().allMatch(s::covers)
+                            && Duration.between(s.at(), now).abs().compareTo(QUIET_PAUSE) < 0)
+                    .isPresent();
+            if (!current || !compared.apart().isEmpty()) {
+                var unused = refresh(c);
             }
         }
+    }
+
+    /** Asks for the modules that may differ, if there are any. The future does not fail. */
+    public CompletableFuture<Void> refresh(Inventory.Cluster c) {
+        List<String> names =
+                comparison(c, ReloadHistory.of(state.get(), c.name())).names();
+        return names.isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : CompletableFuture.allOf(ask(c, names).exceptionally(failure -> new TreeMap<>()));
+    }
+
+    private List<?> nodeStates(Inventory.Cluster c) {
+        return c.nodeNames().stream()
+                .map(node -> List.of(
+                        node,
+                        live.apply(node).connected(),
+                        live.apply(node).observation().map(o -> List.of(o.version(), o.healthy(), o.hotFixes()))))
+                .toList();
     }
 
     /**
@@ -117,9 +145,10 @@ public final class ModuleMonitor {
      */
     public CompletableFuture<SortedMap<String, ObservedModules>> ask(Inventory.Cluster c, List<String> names) {
         Instant now = clock.now();
+        List<?> nodes = nodeStates(c);
         return agentQueries.modules(c.nodeNames(), names, Optional.empty()).thenApply(lists -> {
             SortedMap<String, ObservedModules> seen = ReloadCodec.fromWire(lists);
-            said.put(c.name(), new Said(now, seen));
+            said.put(c.name(), new Said(now, names, nodes, seen));
             return seen;
         });
     }
@@ -135,35 +164,25 @@ public final class ModuleMonitor {
                                 Optional.ofNullable(left.unproven().get(n)),
                                 inProgress)
                         .ifPresent(s -> stale.put(n, s)));
-        return new Findings(apart(c, left), stale);
+        ModuleComparison compared = comparison(c, left);
+        return new Findings(compared.apart(), stale, compared.lost(now));
     }
 
-    private List<Apart> apart(Inventory.Cluster c, ReloadHistory left) {
-        Optional<Said> news = Optional.ofNullable(said.get(c.name()))
-                .filter(s -> left.at().filter(end -> !s.at().isAfter(end)).isEmpty());
-        List<Apart> all = new ArrayList<>();
-        for (Apart a : left.apart()) {
-            SortedMap<String, SortedMap<String, String>> runs = new TreeMap<>();
-            a.runs().forEach((module, byNode) -> {
-                SortedMap<String, String> now = new TreeMap<>(byNode);
-                news.ifPresent(s -> s.lists().forEach((node, list) -> {
-                    if (list.module(module).isPresent()
-                            || (list.code().isEmpty() && list.problems().isEmpty())) {
-                        now.put(
-                                node,
-                                list.module(module).map(ObservedModule::loaded).orElse(""));
-                    }
-                }));
-                now.keySet().retainAll(c.nodeNames());
-                if (ModuleDigests.of(now).differ()) {
-                    runs.put(module, now);
-                }
-            });
-            if (!runs.isEmpty()) {
-                all.add(new Apart(a.reload(), runs));
-            }
-        }
-        return all;
+    /** The answers that are newer than the last rollout. */
+    private Optional<Said> news(Inventory.Cluster c, ReloadHistory left) {
+        return Optional.ofNullable(said.get(c.name()))
+                .filter(s -> left.at().filter(end -> s.at().isBefore(end)).isEmpty());
+    }
+
+    private ModuleComparison comparison(Inventory.Cluster c, ReloadHistory left) {
+        Map<String, NodeObservation> seen = new TreeMap<>();
+        c.nodeNames().forEach(node -> live.apply(node).observation().ifPresent(o -> seen.put(node, o)));
+        Optional<Said> news = news(c, left);
+        return new ModuleComparison(
+                c,
+                left,
+                seen,
+                module -> news.filter(s -> s.covers(module)).map(Said::lists).orElseGet(TreeMap::new));
     }
 
     /** A later observation by the agent takes precedence over the rollout's record. */

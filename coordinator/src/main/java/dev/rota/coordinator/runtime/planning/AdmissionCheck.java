@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
@@ -7,6 +8,7 @@ import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
+import dev.rota.coordinator.ledger.LoadedModules;
 import dev.rota.coordinator.notes.text.Block;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.rollout.state.FirstChange;
@@ -109,7 +111,7 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
     @Override
     public Optional<Block> check(RolloutState before, RolloutState after) {
         rechecks.transition(before, after, () -> surveys.current(before).filter(any -> FirstChange.ahead(before)));
-        Optional<CalendarAdmission> hazard = hazardOfLaterHop(before);
+        Optional<CalendarAdmission> hazard = outdatedHalfway(state.get(), before);
         if (hazard.isPresent() && FirstChange.begins(before, after)) {
             return Optional.of(new Block(hazard.get(), false));
         }
@@ -161,7 +163,7 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
                 .removeIf(id -> tip.rollout(id).filter(FirstChange::ahead).isEmpty());
         if (!FirstChange.ahead(r)) {
             surveys.forget(r);
-            return hazardOfLaterHop(r).orElse(calendar);
+            return outdatedHalfway(tip, r).orElse(calendar);
         }
         if (r.status() instanceof RolloutStatus.Running && surveys.current(r).isEmpty()) {
             // Asking during the preparation spares the rollout a wait at its end.
@@ -185,6 +187,10 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
         return last.unmet().orElse(calendar);
     }
 
+    private Optional<CalendarAdmission> outdatedHalfway(CoordinatorState s, RolloutState r) {
+        return hazardOfLaterHop(r).or(() -> fixLoadedMeanwhile(s, r));
+    }
+
     /**
      * Safety rule 7, for a hazard that has become known during an earlier hop. A hop that has changed a node continues, because waiting
      * would only keep the old nodes beside the new one for longer.
@@ -203,6 +209,37 @@ public final class AdmissionCheck implements AdmissionGuard, AdmissionScheduler.
                         "the hop to " + r.hop().to() + " was planned soft, but " + why
                                 + "; end this rollout and plan again: 'rota rollouts abort " + r.id() + "'",
                         Optional.empty()));
+    }
+
+    /** A rollout that has let a reload pass between its turns must not drop that fix, which its plan does not name. */
+    private Optional<CalendarAdmission> fixLoadedMeanwhile(CoordinatorState s, RolloutState r) {
+        boolean betweenTurns =
+                r.rollbacks().isEmpty() && r.facts().outOfService().isEmpty() && !r.untouched();
+        if (!betweenTurns || r.plan().operation().keepsReleaseAndData()) {
+            return Optional.empty();
+        }
+        return s.rollouts().values().stream()
+                .filter(other -> other.plan().reload().isPresent() && r.overtakenBy(other.id()))
+                .filter(reload -> LoadedModules.of(s, r.plan().cluster()).nodes(reload.id()).stream()
+                        .anyMatch(node -> installsLater(r, node)))
+                .findFirst()
+                .filter(any -> config.recipes()
+                        .find(r.plan().product())
+                        .flatMap(recipe -> recipe.installation().hotFixes())
+                        .isPresent())
+                .map(reload -> CalendarAdmission.closed(
+                        CalendarAdmission.STALE_PLAN,
+                        "it would drop the hot fix of " + reload.id()
+                                + ", which was loaded after planning; end this rollout and plan again: 'rota rollouts abort "
+                                + r.id() + "'",
+                        Optional.empty()));
+    }
+
+    private static boolean installsLater(RolloutState r, String node) {
+        return r.plan().batches().stream()
+                .skip(r.batch())
+                .flatMap(batch -> batch.lane(node).stream())
+                .anyMatch(lane -> lane.has(Phase.INSTALL));
     }
 
     /** Released engines and clients know one code for a wait that is not the calendar's. The list has the specific one. */

@@ -271,6 +271,7 @@ public final class PlanCreation {
             throw new FetchAdvice(config.releases(), recipe)
                     .addedTo(preconditions.refusal(no, cluster, seen.nodes()), request);
         }
+        preconditions.storable(((PlanResult.Planned) result).plan());
         Plan planned = DataInventory.recorded(
                 ((PlanResult.Planned) result).plan(),
                 seen.nodes(),

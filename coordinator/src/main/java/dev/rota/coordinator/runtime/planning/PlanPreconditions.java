@@ -165,6 +165,16 @@ public final class PlanPreconditions {
                 .orElse(0));
     }
 
+    /** A coordinator of 1.3.0 would run the undo of a reconfiguration as a return to the last good files, and report success. */
+    void storable(Plan plan) throws Refusal {
+        if (plan.reconfiguration().isPresent() && plan.rollbackOf().isPresent() && !config.keepsWrites()) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED,
+                    RefusalCode.FEATURE_LEVEL,
+                    "undoing a reconfiguration needs Rota 1.4.0 on every coordinator; see 'rota coordinators list'");
+        }
+    }
+
     /** Checks that each node has the commands of its turn. */
     void hasCommands(Plan plan) throws Refusal {
         for (Map.Entry<Phase, String> command :

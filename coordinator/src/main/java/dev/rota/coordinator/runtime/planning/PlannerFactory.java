@@ -15,9 +15,12 @@ import dev.rota.coordinator.domain.catalogue.Release.ArtifactRef;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.ObservedModules;
 import dev.rota.coordinator.domain.plan.NodeSelection;
+import dev.rota.coordinator.domain.plan.Reconfiguration;
 import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.rehearsal.Rehearsals;
+import dev.rota.coordinator.history.ConfigurationHistory;
+import dev.rota.coordinator.history.LastChange;
 import dev.rota.coordinator.history.MeasuredDurations;
 import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
@@ -51,8 +54,10 @@ import dev.rota.coordinator.runtime.loop.RolloutLookup;
 import dev.rota.wire.agent.v1.BackupList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -188,6 +193,16 @@ public final class PlannerFactory {
         };
     }
 
+    private static Planner undoPlanner(CoordinatorState state, String id, Reconfiguration change) throws Refusal {
+        RolloutState done = RolloutLookup.find(state, id);
+        Optional<PlanResult.Refused> notEnded = RollbackPlanner.notEnded(RolloutHistory.of(state, done));
+        Set<String> accepted = LastChange.remaining(done, state.inOrder()).stream()
+                .filter(node -> ConfigurationHistory.accepted(done, node))
+                .collect(Collectors.toCollection(TreeSet::new));
+        var past = new ReconfigurationPlanner.Past(id, change, accepted);
+        return (in, request) -> notEnded.isPresent() ? notEnded.get() : ReconfigurationPlanner.undo(in, request, past);
+    }
+
     private static Stream<Compensation> departures(CoordinatorState state, String cluster) {
         return state.clusterFacts().leftOver(cluster).stream().filter(leftover -> leftover.phase() == Phase.LEAVE);
     }
@@ -234,6 +249,12 @@ public final class PlannerFactory {
                         RefusalCode.NO_ROLLOUT,
                         "rollout " + past.id() + " belongs to cluster "
                                 + past.plan().cluster() + ", not to " + cluster.name());
+            }
+            if (past.plan().operation() instanceof Reconfiguration change
+                    && !change.lastGood()
+                    && !rollback.fromBackups()) {
+                return CompletableFuture.completedFuture(
+                        new Prepared(change.kind(), now -> undoPlanner(now, past.id(), change)));
             }
             return past.plan().operation() instanceof Reload reload && !rollback.fromBackups()
                     ? reloadRollback(past.id(), reload)

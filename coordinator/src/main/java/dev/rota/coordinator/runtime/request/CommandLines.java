@@ -10,6 +10,7 @@ import dev.rota.wire.operator.v1.RemedyStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Writes requests and remedies as command lines. */
 public final class CommandLines {
@@ -51,8 +52,8 @@ public final class CommandLines {
         };
     }
 
-    /** One command for all steps of a remedy. {@code bestRollback} means that {@code rota rollback} would take it. */
-    public static String remedy(String cluster, Remedy remedy, boolean bestRollback) {
+    /** One command for all steps of a remedy. {@code bestRollback} means that {@code rota rollback} would take it, given the {@code upgrade} if that must be named. */
+    public static String remedy(String cluster, Remedy remedy, boolean bestRollback, Optional<String> upgrade) {
         if (remedy.getStepsCount() == 0) {
             return "";
         }
@@ -64,7 +65,7 @@ public final class CommandLines {
             return step.getCommand();
         }
         CommandLines line = bestRollback
-                ? new CommandLines("rollback", cluster)
+                ? new CommandLines("rollback", cluster).flag("--of " + upgrade.orElse(""), upgrade.isPresent())
                 : new CommandLines("recover", cluster, "--choose", remedy.getName());
         return line.flag("--accept-loss", !remedy.getLoses().isEmpty())
                 .flag("--reason " + Steps.REASON, remedy.getNeedsReason())

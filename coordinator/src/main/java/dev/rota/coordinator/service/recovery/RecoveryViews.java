@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.recovery;
 
+import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.runtime.advice.Advice;
 import dev.rota.coordinator.runtime.advice.model.Downtime;
 import dev.rota.coordinator.runtime.advice.model.Obstacle;
@@ -8,6 +9,7 @@ import dev.rota.coordinator.runtime.advice.model.Rollbacks;
 import dev.rota.coordinator.runtime.request.CommandLines;
 import dev.rota.wire.operator.v1.Recovery;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Converts advice to the messages of the operator API. */
 public final class RecoveryViews {
@@ -27,13 +29,23 @@ public final class RecoveryViews {
         rollbacks
                 .upgrade()
                 .ifPresent(upgrade -> b.setUpgrade(upgrade.rollout().id())
+                        .setLastChange(RolloutDescriptions.change(upgrade.rollout()))
                         .setPreviousRelease(upgrade.previous().text()));
         advice.remedies()
                 .forEach(remedy -> b.addRemedies(
                         remedy(advice, remedy).setSecondary(!advice.shortlist().contains(remedy.name()))));
-        advice.laterChange().ifPresent(change -> {
-            b.setLaterChange(change.rollout());
-            change.undo().ifPresent(undo -> b.setUndo(remedy(advice, undo)));
+        advice.laterChange().ifPresent(undo -> {
+            b.setLaterChange(undo.change().id())
+                    .setLastChange(RolloutDescriptions.change(undo.change()))
+                    .setUndone(undo.isDone());
+            undo.way()
+                    .ifPresent(way -> b.setUndo(remedy(advice, way)
+                            .setCommand(undo.change()
+                                    .plan()
+                                    .undoCommand(undo.change().id()))));
+            undo.obstacle()
+                    .ifPresent(
+                            no -> b.getUndoObstacleBuilder().setCode(no.code()).setSentence(no.sentence()));
         });
         rollbacks.ways().forEach(remedy -> b.addRollbacks(remedy(advice, remedy)));
         for (Obstacle obstacle : rollbacks.obstacles()) {
@@ -62,12 +74,18 @@ public final class RecoveryViews {
                         .setCode(first.code())
                         .setSentence(first.task())
                         .setBlocks(first.blocks()));
-        // After a later change, 'rota rollback' would ask which of the two is meant.
-        boolean bestRollback = advice.laterChange().isEmpty()
-                && advice.rollbacks().ways().stream()
-                        .limit(1)
-                        .anyMatch(way -> way.name().equals(remedy.name()));
-        return b.setCommand(CommandLines.remedy(advice.cluster(), b.build(), bestRollback));
+        Optional<String> undoesChange = remedy.plan()
+                .filter(plan -> plan.operation().keepsReleaseAndData())
+                .flatMap(plan -> plan.rollbackOf().map(plan::undoCommand));
+        boolean bestRollback = advice.rollbacks().ways().stream()
+                .limit(1)
+                .anyMatch(way -> way.name().equals(remedy.name()));
+        // After a later change, 'rota rollback' alone would undo that one.
+        Optional<String> upgrade = advice.laterChange()
+                .flatMap(any -> advice.rollbacks().upgrade())
+                .map(last -> last.rollout().id());
+        return b.setCommand(
+                undoesChange.orElseGet(() -> CommandLines.remedy(advice.cluster(), b.build(), bestRollback, upgrade)));
     }
 
     private static String label(Enum<?> constant) {

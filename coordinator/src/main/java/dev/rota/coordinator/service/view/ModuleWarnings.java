@@ -43,8 +43,8 @@ final class ModuleWarnings {
         found.apart()
                 .forEach(a -> all.add(new Alarm(
                         DiagnosticCode.MODULES_DIFFER.name(),
-                        a.sentence() + "; 'rota doctor " + cluster
-                                + "' shows how to complete or roll back the reload")));
+                        a.sentence() + "; 'rota doctor " + cluster + "' shows how to "
+                                + (a.reload().isEmpty() ? "make them the same" : "complete or roll back the reload"))));
         found.stale().forEach((node, s) -> {
             if (!s.why().isEmpty()) {
                 all.add(new Alarm(DiagnosticCode.STALE_MODULES.name(), s.sentence(node)));
@@ -76,12 +76,12 @@ final class ModuleWarnings {
                         DiagnosticCode.MODULES_DIFFER.name(),
                         node + " runs different module versions than other nodes",
                         List.of(a.sentence()),
-                        answers(a.reload())));
+                        answers(a)));
     }
 
     /** Adds module differences to a cluster's explanation. {@code well} means that the cluster has no other problem. */
     void explain(Explanation.Builder b, boolean well) {
-        found.apart().forEach(a -> b.addEvidence(a.sentence()).addAllAnswers(answers(a.reload())));
+        found.apart().forEach(a -> b.addEvidence(a.sentence()).addAllAnswers(answers(a)));
         if (well && !found.apart().isEmpty()) {
             b.setCode(DiagnosticCode.MODULES_DIFFER.name())
                     .mergeFrom(RolloutViews.waitingFor(
@@ -107,10 +107,14 @@ final class ModuleWarnings {
                                         ? DiagnosticCode.STALE_MODULES.name()
                                         : DiagnosticCode.MODULES_DIFFER.name())
                         .mergeFrom(RolloutViews.waitingFor(
-                                Awaited.operator("the reload ended before all nodes had the same modules")))
+                                Awaited.operator("not all nodes have the modules of the reload")))
                         .addAllEvidence(open)
                         .addAllAnswers(answers(rollout))
                         .build();
+    }
+
+    private List<Answer> answers(ReloadHistory.Apart apart) {
+        return RolloutViews.answers(ReloadAnswers.ofDifference(state.get(), cluster, apart.reload()));
     }
 
     private List<Answer> answers(String reload) {

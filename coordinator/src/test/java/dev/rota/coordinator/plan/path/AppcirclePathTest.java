@@ -54,7 +54,7 @@ class AppcirclePathTest {
     void anOlderArchiveIsADowngrade() {
         assertThat(appcircle().text("3.29.4", "3.29.3-1712"))
                 .isEqualTo(
-                        "DOWNGRADE: 3.29.3 is older than 3.29.4, and the recipe of appcircle does not allow downgrades; 'rota plan --rollback-of ROLLOUT' rolls back an upgrade");
+                        "DOWNGRADE: 3.29.3 is older than 3.29.4, and the recipe of appcircle does not allow downgrades; 'rota rollback' undoes an upgrade");
         assertThat(appcircle().allowDowngrade().text("3.29.4", "3.28.3")).startsWith("DOWNGRADE: ");
     }
 }

@@ -59,7 +59,7 @@ class NextcloudPathTest {
     void itNeverDowngrades() {
         assertThat(nextcloud().allowDowngrade().text("28.0.4", "28.0.3"))
                 .isEqualTo(
-                        "DOWNGRADE: 28.0.3 is older than 28.0.4, and the recipe of nextcloud does not allow downgrades; 'rota plan --rollback-of ROLLOUT' rolls back an upgrade");
+                        "DOWNGRADE: 28.0.3 is older than 28.0.4, and the recipe of nextcloud does not allow downgrades; 'rota rollback' undoes an upgrade");
     }
 
     @Test

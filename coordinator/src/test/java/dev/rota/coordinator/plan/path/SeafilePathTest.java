@@ -109,7 +109,7 @@ class SeafilePathTest {
     void itNeverDowngrades() {
         assertThat(seafile().allowDowngrade().text("10.0.1", "9.0.16"))
                 .isEqualTo(
-                        "DOWNGRADE: 9.0.16 is older than 10.0.1, and the recipe of seafile does not allow downgrades; 'rota plan --rollback-of ROLLOUT' rolls back an upgrade");
+                        "DOWNGRADE: 9.0.16 is older than 10.0.1, and the recipe of seafile does not allow downgrades; 'rota rollback' undoes an upgrade");
     }
 
     @Test

@@ -377,7 +377,7 @@ class ImperfectClusterTest {
 
         assertThat(RollbackFeasibility.afterEachBatch(plan)).containsOnly(Reversibility.REVERSIBLE);
         assertThat(plan.hops().get(0).undo().toString())
-                .contains("a plan with --rollback-of returns to 1.0 without a restore")
+                .contains("'rota rollback' returns to 1.0 without a restore")
                 .doesNotContain("is refused");
     }
 

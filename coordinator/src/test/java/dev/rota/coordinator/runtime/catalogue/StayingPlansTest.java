@@ -112,7 +112,7 @@ class StayingPlansTest {
         return PlanRequests.of("chat", operation).request();
     }
 
-    private Plan reload(String id, OperationRequest.Reload wish) throws Refusal {
+    private Plan reload(String id, OperationRequest wish) throws Refusal {
         return operations.plan(id, request(wish), "ann").join();
     }
 
@@ -121,8 +121,11 @@ class StayingPlansTest {
     }
 
     private void runs(Plan plan) {
-        String id =
-                coordinator.rollouts().apply("apply", plan.id(), "ann").join().id();
+        String id = coordinator
+                .rollouts()
+                .apply("apply-" + plan.shortId(), plan.id(), "ann")
+                .join()
+                .id();
         await().until(() -> coordinator
                 .state()
                 .rollout(id)
@@ -163,7 +166,7 @@ class StayingPlansTest {
     }
 
     @Test
-    void filesThatWereSentAreKeptWhileAPlanNeedsThem() throws Refusal {
+    void filesThatWereSentAreKeptUntilTheReloadIsUndone() throws Refusal {
         catalogue.offer(new StoredArtifact(ARCHIVE, 3)).join();
         Plan plan = reload("plan", all(ARCHIVE));
 
@@ -172,6 +175,10 @@ class StayingPlansTest {
         assertThat(ReferencedArtifacts.by(coordinator.state())).containsKey(ARCHIVE);
 
         runs(plan);
+        catalogue.forget(List.of(ARCHIVE)).join();
+        assertThat(store.find(ARCHIVE)).isPresent();
+
+        runs(reload("undo", new OperationRequest.Rollback("chat-1", new DataLossPolicy(false, false), false)));
         catalogue.forget(List.of(ARCHIVE)).join();
         assertThat(store.find(ARCHIVE)).isEmpty();
         refused(operations.plan("again", request(all(ARCHIVE)), "ann"), "upload them again");
@@ -214,7 +221,7 @@ class StayingPlansTest {
         assertThat(findings()).allSatisfy(f -> {
             assertThat(f.rollout()).isEqualTo(id);
             assertThat(f.advice())
-                    .contains("'rota reload chat --from " + id + "'", "'rota plan chat --rollback-of " + id + "'");
+                    .contains("'rota reload chat --from " + id + "'", "'rota rollback chat --of " + id + "'");
         });
     }
 
@@ -227,8 +234,6 @@ class StayingPlansTest {
 
         assertThat(NODES).allMatch(n -> agents.runs(n).equals("offered"));
         assertThat(findings()).isEmpty();
-        catalogue.forget(List.of(ARCHIVE)).join();
-        assertThat(store.find(ARCHIVE)).isEmpty();
     }
 
     @Test

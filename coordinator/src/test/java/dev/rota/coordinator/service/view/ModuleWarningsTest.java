@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ModuleWarningsTest {
     private static final String[] NODES = {"n1", "n2", "n3"};
     private static final String COMPLETE = "rota reload chat --from r1";
-    private static final String ROLL_BACK = "rota plan chat --rollback-of r1";
+    private static final String ROLL_BACK = "rota rollback chat --of r1";
 
     private OperatorHarness harness;
     private Drive drive;

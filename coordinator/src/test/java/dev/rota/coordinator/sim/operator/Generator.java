@@ -193,6 +193,8 @@ final class Generator {
             maybe(20, () -> line("fail " + pick("reload", "verify", "drain", "start") + " " + pick(STEP_FAILURES)));
             if (chance(20)) {
                 operation("");
+            } else if (chance(20)) {
+                plan("rota reload shop" + option(30, "--on-failure hold") + selection());
             } else {
                 plan("rota reconfigure shop" + option(12, "--last-good") + option(15, "--restart")
                         + option(30, "--on-failure hold") + options() + selection());
@@ -209,9 +211,11 @@ final class Generator {
             if (leavesTrouble()) {
                 return;
             }
+            maybe(15, this::rollback);
             maybe(25, () -> line("rota rollouts abort shop"));
             finish();
             line("heal");
+            maybe(40, this::rollback);
         }
     }
 

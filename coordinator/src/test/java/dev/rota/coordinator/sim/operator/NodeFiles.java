@@ -44,16 +44,22 @@ final class NodeFiles {
 
     Content good = disk;
 
+    private int goodRelease = 1;
+
     /** The last rollout that replaced the files. */
     String restoredIn = "";
 
     private final Map<Integer, Content> goodByRelease = new HashMap<>(Map.of(1, disk));
     private final Set<StepId> restoringSteps = new HashSet<>();
     private final Set<String> restoreOccasions = new HashSet<>();
+    /** The copy that the last good one has replaced, with the rollout that did so. */
+    private Optional<Trial> previous = Optional.empty();
+
     private Optional<Trial> trial = Optional.empty();
 
     ConfigurationReport report(Observe ask, Server server, boolean serves) {
-        trial.filter(t -> t.rollout().equals(ask.getVerifiedRollout())).ifPresent(t -> keep(t.release(), t.content()));
+        trial.filter(t -> t.rollout().equals(ask.getVerifiedRollout()))
+                .ifPresent(t -> keep(t.rollout(), t.release(), t.content()));
         ConfigurationReport.Builder b = ConfigurationReport.newBuilder().setDigest(disk.toString());
         if (!ask.getSurvey()) {
             return b.build();
@@ -63,9 +69,9 @@ final class NodeFiles {
                 && disk.equals(loaded)
                 && (disk.equals(good) || disk.quality() == Quality.GOOD)
                 && (trial.isEmpty() || (ask.hasVerifiedRollout() && !failed))) {
-            keep(server.installed, disk);
+            keep("", server.installed, disk);
         } else if (serves && trial.isEmpty()) {
-            keep(server.installed, good);
+            keep("", server.installed, good);
         }
         if (changed()) {
             Activation needs = Stream.of(disk, given())
@@ -82,6 +88,9 @@ final class NodeFiles {
             b.getLastGoodBuilder().setSeconds(1);
         }
         return b.putFiles(PATH, disk.toString())
+                .setUndoableRollout(previous.filter(p -> p.release() == server.installed)
+                        .map(Trial::rollout)
+                        .orElse(""))
                 .setLoaded(trial.isPresent() || !server.runs() || !loaded.equals(good))
                 .build();
     }
@@ -89,6 +98,12 @@ final class NodeFiles {
     /** What a restore would give that release. */
     Content good(int release) {
         return goodByRelease.getOrDefault(release, good);
+    }
+
+    /** The files from before that rollout, if its files are the last good ones. */
+    Optional<Content> before(String rollout, int release) {
+        return previous.filter(p -> !rollout.isEmpty() && p.rollout().equals(rollout) && p.release() == release)
+                .map(Trial::content);
     }
 
     boolean changed() {
@@ -99,7 +114,11 @@ final class NodeFiles {
         return trial.map(Trial::content).orElse(good);
     }
 
-    private void keep(int release, Content content) {
+    private void keep(String rollout, int release, Content content) {
+        if (!content.equals(good)) {
+            previous = Optional.of(new Trial(rollout, goodRelease, good));
+        }
+        goodRelease = release;
         good = content;
         goodByRelease.put(release, content);
         trial = Optional.empty();
@@ -118,7 +137,7 @@ final class NodeFiles {
                 return false;
             }
         } else if (activates && restoreOccasions.add(rollout + " " + release) && (order.getLastGood() || invalid)) {
-            Content copy = goodByRelease.getOrDefault(release, disk);
+            Content copy = before(order.getUndoneRollout(), release).orElse(goodByRelease.getOrDefault(release, disk));
             if (!copy.equals(disk)) {
                 disk = copy;
                 restoredIn = rollout;

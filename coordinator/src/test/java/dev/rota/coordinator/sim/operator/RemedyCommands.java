@@ -76,9 +76,14 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
         return text(advice.getRemediesList());
     }
 
-    /** Takes the best rollback until the previous release serves, or until that needs an operator. */
+    /** Undoes the last change as on a terminal. For an upgrade, it takes the best rollback until the previous release serves, or until that needs an operator. */
     void rollback(Arguments a) throws Refusal {
         Recovery first = advice(ShopRecipe.NAME);
+        if (!first.getLaterChange().isEmpty()
+                && !(a.has("--of") && a.value("--of").equals(first.getUpgrade()))) {
+            new UndoCommand(world, this).run(first);
+            return;
+        }
         Recovery advice = first;
         for (int round = 0; !advice.getRolledBack(); round++) {
             if (advice.getRollbacksCount() == 0) {

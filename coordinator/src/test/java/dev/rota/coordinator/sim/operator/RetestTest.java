@@ -108,7 +108,7 @@ class RetestTest {
                 assertThat(n.kind()).isEqualTo(NotificationKind.HELD);
                 assertThat(n.code()).isEqualTo("SMOKE_FAILED");
                 assertThat(n.rollout()).isEqualTo("shop-1");
-                assertThat(n.command()).isEqualTo("rota rollback shop");
+                assertThat(n.command()).isEqualTo("rota rollback shop --of shop-1");
                 assertThat(n.sentence())
                         .contains("'checkout' fails on n1, n2", "the module reload of shop")
                         .doesNotContain("cart");

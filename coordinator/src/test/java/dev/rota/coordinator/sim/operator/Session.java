@@ -87,7 +87,7 @@ final class Session {
         Set<Trait> traits = seed % 8 == 0
                 ? EnumSet.of(Trait.COMPOSE, Trait.FULL_STOP, Trait.STOPPED_BACKUP, Trait.RESTORE)
                 : seed % 8 == 1 ? Trait.CENSUS.withRandom(random) : Trait.random(random);
-        traits.add(Trait.CONFIGURATION);
+        traits.addAll(Set.of(Trait.CONFIGURATION, Trait.HOT_FIXES));
         return run(seed, traits, session -> new Generator(session, random).runEdits(), false);
     }
 

@@ -62,6 +62,7 @@ final class ShopEdits {
         for (Server s : world.shop().servers()) {
             if (plan.getMode().equals("soft")
                     && !s.files.changed()
+                    && plan.getRollbackOf().isEmpty()
                     && plan.getConfigurationList().stream()
                             .anyMatch(c -> c.getNode().equals(s.name))) {
                 throw new Breach("a node without a change takes a turn", s.name);
@@ -105,7 +106,9 @@ final class ShopEdits {
                 continue;
             }
             String wanted = change.get().lastGood()
-                    ? good.toString()
+                    ? files.before(change.get().rollbackOf().orElse(""), server.installed)
+                            .orElse(good)
+                            .toString()
                     : Objects.requireNonNull(change.get().nodes().get(o.node())).digest();
             boolean runs = files.loaded.toString().equals(wanted);
             boolean restored = files.restoredIn.equals(r.id());

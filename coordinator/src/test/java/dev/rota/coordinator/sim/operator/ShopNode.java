@@ -140,6 +140,9 @@ record ShopNode(OperatorWorld world, Server server) implements NodeModel {
             b.setConfiguration(server.files.report(ask, server, healthy));
             world.edits().observed(server);
         }
+        if (shop.has(Trait.HOT_FIXES) && server.moduleLoaded) {
+            b.addHotFixesBuilder().setName(MODULE).setDigest("b");
+        }
         if (ask.getCensus() && answers && shop.has(Trait.CENSUS)) {
             b.putCensus("shop", world.census().lines(server));
         }

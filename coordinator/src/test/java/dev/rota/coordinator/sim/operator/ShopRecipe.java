@@ -62,6 +62,10 @@ final class ShopRecipe {
     }
 
     private String write(int revision) {
+        line(Trait.HOT_FIXES, """
+          rollback:
+            reload: {within: 10s, do: [{run: [/bin/reload-old, "${module.names}"]}]}
+        hot_fixes: {run: [/bin/fixes], each: '^(?<name>\\S+) (?<digest>\\S+) (?<place>\\S+)$'}""");
         text.append("recipe: ").append(name(traits)).append('\n');
         text.append("about: Revision ").append(revision).append(".\n");
         text.append("smoke: [{title: login, run: [shopctl, login]}]\n");

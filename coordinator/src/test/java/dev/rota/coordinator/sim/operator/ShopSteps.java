@@ -75,7 +75,9 @@ final class ShopSteps {
         shop.write();
         Step step = new Step(order);
         if (order.getModules()) {
-            step.server.moduleLoaded |= step.phase == Phase.RELOAD;
+            if (step.phase == Phase.RELOAD) {
+                step.server.moduleLoaded = !order.getBack();
+            }
             return "";
         } else if (order.getRecipe().equals(Recipes.SYSTEM)) {
             return "";
@@ -364,6 +366,7 @@ final class ShopSteps {
                 throw new Breach("a pending finalize is dropped", toString());
             }
             lastUpgrade = upgrades() ? rollout : order.getBack() && to != from ? "" : lastUpgrade;
+            server.moduleLoaded &= !shop.has(Trait.HOT_FIXES) || server.installed == to;
             server.installed = to;
             if (shop.has(Trait.COMPOSE)) {
                 server.drained = closes() && writes.plant != WriteOracle.Plant.OPEN_BEFORE_CHECKS;

@@ -69,7 +69,9 @@ enum Trait {
     /** The recipe neither drains, stops nor starts anything, like that of hosts without a product. */
     NEVER_STOPS,
     /** The cluster requires copies of its backups in a repository. */
-    COPIES;
+    COPIES,
+    /** The recipe can undo a reload, and reports its module as a hot fix, which another release drops. */
+    HOT_FIXES;
 
     String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -137,7 +139,8 @@ enum Trait {
                     CENSUS,
                     CONFIGURATION,
                     NEVER_STOPS,
-                    COPIES -> 0;
+                    COPIES,
+                    HOT_FIXES -> 0;
         };
     }
 }

@@ -14,6 +14,7 @@ import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.advice.model.Remedy;
 import dev.rota.coordinator.runtime.advice.model.Situation;
+import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.AdmissionCheck;
@@ -27,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Checks a remedy that applies a new plan, with the real planners and the plan's requirements. Nothing is stored. */
@@ -67,6 +69,11 @@ public record PlanCheck(StateReader state, RequestPlanner planner, AdmissionChec
                     Steps.prepare(sent.setAfterAbort(s.active().isPresent()).build()));
         }
         return afterAbort(s, remedy).then(Steps.plan(sent.build()));
+    }
+
+    /** The same for a request whose plan needs the agents' lists of modules. The future fails with the refusal. */
+    public CompletableFuture<Remedy> checkWithAgents(Situation s, Remedy draft, CreatePlanRequest request) {
+        return planner.dryRun(request).thenApply(plan -> Futures.unchecked(() -> check(s, draft, request, plan)));
     }
 
     /** The same for a step that makes and applies its plan in one request, such as a repair. */

@@ -16,8 +16,10 @@ import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.ConfigurationHistory;
+import dev.rota.coordinator.history.LastChange;
 import dev.rota.coordinator.history.LastUpgrade;
 import dev.rota.coordinator.history.MissedHazards;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Projection;
@@ -301,26 +303,37 @@ public record Situation(
                 .setCluster(name());
     }
 
-    /** The reload or reconfiguration that is the cluster's last change, unless it was undone or an upgrade is still unfinished. */
-    public Optional<RolloutState> lastChangeWithinRelease() {
+    /** The reload or reconfiguration that is the cluster's last change, unless an upgrade is still unfinished. */
+    public Optional<LastChange> lastChange() {
         if (mixedReleases() || dataInDoubt()) {
             return Optional.empty();
         }
-        return Lists.reverse(rollouts()).stream()
-                .filter(r -> !r.plan().rejoins())
-                .filter(r -> !r.plan().operation().keepsReleaseAndData() || changesFiles(r))
-                .findFirst()
-                .filter(r -> r.plan().operation().keepsReleaseAndData()
-                        && r.plan().rollbackOf().isEmpty()
-                        && !r.plan().returnsToLastGood());
+        // A rollout that has not begun is the last change only until another one passes it.
+        Optional<RolloutState> pending = active.filter(r -> r.untouched()
+                && !r.plan().operation().recovers()
+                && (LastChange.staysWithinRelease(r.plan())
+                        || !r.plan().operation().keepsReleaseAndData()));
+        Optional<LastChange> last = LastChange.of(rollouts().stream()
+                .filter(r -> !ClusterQueue.waitsToBegin(r)
+                        && pending.filter(p -> p.id().equals(r.id())).isEmpty())
+                .toList());
+        boolean passed = last.filter(change -> pending.filter(
+                                p -> p.overtakenBy(change.rollout().id()))
+                        .isPresent())
+                .isPresent();
+        return pending.isEmpty() || passed
+                ? last
+                : pending.filter(r -> LastChange.staysWithinRelease(r.plan())).map(r -> new LastChange(r, pending));
     }
 
-    private boolean changesFiles(RolloutState r) {
-        if (r.plan().reload().isEmpty() && r.plan().reconfiguration().isEmpty()) {
-            return false;
-        }
-        boolean isActive = active.filter(current -> current.id().equals(r.id())).isPresent();
-        return isActive || !(r.status() instanceof RolloutStatus.RolledBack || r.untouched());
+    /** The active rollout, unless it only waits to begin. */
+    public Optional<RolloutState> working() {
+        return active.filter(r -> !ClusterQueue.waitsToBegin(r));
+    }
+
+    /** The situation for a plan that can run while a rollout waits to begin, so that its remedy aborts nothing. */
+    public Situation besideWaiting() {
+        return new Situation(cluster, recipe, survey, working(), why, idle, findings, now);
     }
 
     public boolean has(Enum<?> code) {
