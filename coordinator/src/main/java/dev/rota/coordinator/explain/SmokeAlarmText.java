@@ -55,7 +55,10 @@ public record SmokeAlarmText(CoordinatorState state, String cluster, List<SmokeA
     }
 
     private String advice() {
-        return suspicion().orElse("no recent change explains that; see '" + command() + "'");
+        String change = alarms.get(0).change();
+        // The rollout may have left the history.
+        String otherwise = change.isEmpty() ? "no recent change explains that" : "that began after rollout " + change;
+        return suspicion().orElse(otherwise + "; see '" + command() + "'");
     }
 
     /** Names the change and its undo. */

@@ -3,6 +3,7 @@ package dev.rota.coordinator.history;
 import com.google.common.collect.Lists;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -15,6 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What rollouts are doing to a cluster, and what they last did.
@@ -33,6 +37,11 @@ public record ClusterActivity(boolean busy, Optional<Change> change) {
 
     /** A rollout, and when it last worked on the product. */
     public record Change(RolloutState rollout, Instant at) {
+        /** The nodes on which a turn has begun. */
+        public Set<String> nodes() {
+            return turns(rollout).map(StepRecord::node).collect(Collectors.toCollection(TreeSet::new));
+        }
+
         public boolean recent(Instant now) {
             return Duration.between(at, now).abs().compareTo(WATCH) < 0;
         }
@@ -60,7 +69,14 @@ public record ClusterActivity(boolean busy, Optional<Change> change) {
     private static boolean changes(RolloutState r) {
         Operation operation = r.plan().operation();
         boolean onlyReads = operation instanceof Operation.Backup && operation.keepsNodesInService();
-        return !onlyReads && (r.status() instanceof RolloutStatus.Succeeded || !r.untouched());
+        return !onlyReads
+                && (r.status() instanceof RolloutStatus.Succeeded
+                        || turns(r).findAny().isPresent());
+    }
+
+    /** Unlike {@link RolloutState#changed}, it reads the history once for all nodes. */
+    private static Stream<StepRecord> turns(RolloutState r) {
+        return r.history().stream().filter(step -> step.gate().isEmpty() && Plan.TURN_PHASES.contains(step.phase()));
     }
 
     private static Instant lastWork(RolloutState r) {

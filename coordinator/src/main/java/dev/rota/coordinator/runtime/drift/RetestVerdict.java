@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.drift;
 
+import com.google.common.collect.Maps;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -40,8 +42,12 @@ record RetestVerdict(Map<String, NodeObservation> view, SmokeAlarms alarms, Opti
         causes.keySet().removeIf(test -> SmokeReport.inconclusive(test) && !SmokeReport.timedOut(test));
         if (recent.isEmpty()) {
             causes.keySet().removeIf(SmokeReport::comparesWithLastTurn);
-        } else if (!report.errors().isEmpty()) {
-            NewErrors.of(recent.get().rollout(), view, node)
+        } else if (report.errors().stream().anyMatch(error -> !error.rollout().isEmpty())) {
+            // Only untouched nodes matter for the comparison, and finding them one by one is slow in a large cluster.
+            Set<String> changed = recent.get().nodes();
+            Map<String, NodeObservation> compared =
+                    Maps.filterKeys(view, other -> other.equals(node) || !changed.contains(other));
+            NewErrors.of(recent.get().rollout(), compared, node)
                     .forEach(error -> causes.put(error.test(), error.sentence()));
         }
         return causes.entrySet().stream()

@@ -11,6 +11,7 @@ import dev.rota.coordinator.domain.inventory.MembershipCheck;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
+import dev.rota.coordinator.domain.monitoring.SmokeAlarm;
 import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.SmokeAlarmText;
 import dev.rota.coordinator.explain.Stall;
@@ -293,6 +294,14 @@ public final class StatusViews {
         facts().leftOver(c.name()).stream()
                 .filter(left -> left.node().equals(n.name()))
                 .forEach(left -> b.addProblems(left.sentence() + ": rota doctor " + c.name()));
+        state.get()
+                .registry()
+                .smokeAlarms(c.name())
+                .of(n.name())
+                .map(SmokeAlarm::title)
+                .distinct()
+                .forEach(title ->
+                        b.addProblems("it keeps failing the smoke test '" + title + "': rota doctor " + c.name()));
         recorded(n.name()).ifPresent(r -> {
             b.addAllDrift(r.drift());
             r.driftSince().ifPresent(t -> b.setDriftSince(TimeCodec.timestamp(t)));

@@ -10,16 +10,23 @@ import dev.rota.coordinator.ledger.CoordinatorStateMachine.Outcome;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.notification.NotificationRules;
 import dev.rota.coordinator.runtime.loop.Futures;
+import dev.rota.coordinator.web.view.Attention;
 import dev.rota.wire.agent.v1.LoggedError;
 import dev.rota.wire.agent.v1.SmokeResults;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
+import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.GetStatusRequest;
+import dev.rota.wire.operator.v1.ListNodesRequest;
+import dev.rota.wire.operator.v1.Node;
+import dev.rota.wire.operator.v1.NodeList;
 import dev.rota.wire.operator.v1.Problem;
+import dev.rota.wire.operator.v1.Status;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -65,15 +72,15 @@ class RetestTest {
         return s.world().shop().server(node).orElseThrow();
     }
 
-    private static List<String> alarms(Scripted s) {
+    private static Status status(Scripted s) {
         return Futures.unchecked(() -> new Client(s.world())
-                        .call(
-                                "GetStatus",
-                                (to, id) -> to.api()
-                                        .status()
-                                        .getStatus(Client.ADMIN, GetStatusRequest.getDefaultInstance())))
-                .getClustersList()
-                .stream()
+                .call(
+                        "GetStatus",
+                        (to, id) -> to.api().status().getStatus(Client.ADMIN, GetStatusRequest.getDefaultInstance())));
+    }
+
+    private static List<String> alarms(Scripted s) {
+        return status(s).getClustersList().stream()
                 .map(Cluster::getAlarmsList)
                 .flatMap(List::stream)
                 .toList();
@@ -132,6 +139,26 @@ class RetestTest {
 
             s.run("fail-smoke n1", "sleep 140");
             assertThat(told).hasSize(2);
+        });
+    }
+
+    @Test
+    void theConsoleShowsAnAlarmOnItsOverviewAndAtItsNode() {
+        afterReload(s -> {
+            s.run("fail-smoke n2", "sleep 140");
+            assertThat(Attention.of(status(s), Map.of(), List.of(), Diagnosis.getDefaultInstance()))
+                    .singleElement()
+                    .satisfies(
+                            item -> assertThat(item.text()).contains("'checkout' fails on n2", "rota rollback shop"));
+            NodeList nodes = Futures.unchecked(() -> new Client(s.world())
+                    .call(
+                            "ListNodes",
+                            (to, id) ->
+                                    to.api().status().listNodes(Client.ADMIN, ListNodesRequest.getDefaultInstance())));
+            assertThat(nodes.getNodesList())
+                    .filteredOn(node -> node.getProblemsCount() > 0)
+                    .extracting(Node::getName)
+                    .containsExactly("n2");
         });
     }
 
