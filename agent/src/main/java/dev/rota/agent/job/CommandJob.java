@@ -110,7 +110,7 @@ record CommandJob(
         Optional<String> input = Optional.of(order.getCommand().getInput()).filter(text -> !text.isEmpty());
         CommandLine line =
                 new CommandLine(command.run(), environment(phase), Optional.empty(), input, RunAs.user(command.user()));
-        // A turn goes on to start the product, so its command must not be left half done.
+        // A turn starts the product afterwards, so its command must not be left half done.
         BooleanSupplier aborted = () -> phase == Phase.RUN && new AbortMark(directory.path()).isSet();
         try {
             JobCommandRunner.Ended ended = JobCommandRunner.run(line, task(working, command), aborted);
