@@ -35,7 +35,7 @@ public record SmokeAlarms(int notified, List<SmokeAlarm> open) {
         return open.size() >= MAX_OPEN;
     }
 
-    /** Whether operators have yet to be told of the incident to which a failure belongs. */
+    /** Whether a failure begins a new incident, which needs a notification. */
     public boolean isNews(SmokeAlarm failure) {
         return !full() && open.stream().noneMatch(alarm -> sameIncident(alarm, failure));
     }
