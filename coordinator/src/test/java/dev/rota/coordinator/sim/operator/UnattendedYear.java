@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.CoordinatorStateMachine;
 import dev.rota.coordinator.ledger.Entry;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
@@ -21,7 +22,7 @@ import java.util.Random;
 
 /**
  * Nights of a nightly backup, a weekly script and a release policy on one cluster, whose windows overlap. Releases appear, and faults come
- * and go. No operator answers anything.
+ * and go. An operator answers only the holds that a failover causes in a turn.
  */
 final class UnattendedYear {
     private static final Duration OPENING = Duration.ofMinutes(30);
@@ -99,6 +100,9 @@ final class UnattendedYear {
         if (night == troubleEnds) {
             remedy.forEach(s::run);
         }
+        if (turnIsHeld() && night >= troubleEnds) {
+            s.run("rota rollouts retry shop", "settle");
+        }
         boolean mayFail = night < troubleEnds;
         if (eventful && night >= troubleEnds) {
             mayFail = day(night);
@@ -116,6 +120,7 @@ final class UnattendedYear {
         do {
             world.await(OPENING.toMillis(), this::quiet);
         } while (world.await(8_000, () -> !quiet()) && world.schedule().now().isBefore(opens.plus(OPENING)));
+        mayFail |= eventful && turnIsHeld();
         skipTo(opens.plus(OPENING));
         world.sleep(mayFail ? 200_000 : 3_000);
 
@@ -159,6 +164,13 @@ final class UnattendedYear {
         s.run(begin);
         remedy = List.of(end);
         troubleEnds = night + 1 + random.nextInt(9);
+    }
+
+    private boolean turnIsHeld() {
+        return world.committed()
+                .active(ShopRecipe.NAME)
+                .filter(r -> r.status() instanceof RolloutStatus.Held && !r.untouched())
+                .isPresent();
     }
 
     private boolean quiet() {
