@@ -9,7 +9,7 @@ directory=${2:-$lib/../../proto/src/main/resources/dev/rota/recipes}
 erlang='
     [File] = init:get_plain_arguments(),
     {ok, Text} = file:read_file(File),
-    Rest = case filename:basename(File) of Name when Name =:= "prelude.erl"; Name =:= "written.erl"; Name =:= "client.erl" -> "\nok."; _ -> "" end,
+    Rest = case filename:basename(File) of Name when Name =:= "prelude.erl"; Name =:= "written.erl"; Name =:= "client.erl"; Name =:= "partner.erl" -> "\nok."; _ -> "" end,
     Parsed = case erl_scan:string(unicode:characters_to_list([Text, Rest])) of
         {ok, Tokens, _} -> erl_parse:parse_exprs(Tokens);
         {error, Error, _} -> {error, Error}

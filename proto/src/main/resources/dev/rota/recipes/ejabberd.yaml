@@ -202,6 +202,7 @@ smoke:
       ROTA_TEST_ACCOUNT: "${test_account}"
       ROTA_TEST_PASSWORD: "${test_password}"
       ROTA_CLIENT_ERL: "${script.client-erl}"
+      ROTA_PARTNER_ERL: "${script.partner-erl}"
       ROTA_LOGIN_ERL: "${script.login-erl}"
       ROTA_AUTH_CODE_ERL: "${script.auth-code-erl}"
       ROTA_LOGINS_LIB: "${script.logins-lib}"
@@ -633,6 +634,7 @@ scripts:
   smoke-erl: {file: ejabberd/smoke.erl}
   census-erl: {file: ejabberd/census.erl}
   client-erl: {file: ejabberd/client.erl}
+  partner-erl: {file: ejabberd/partner.erl}
   auth-code-erl: {file: ejabberd/auth-code.erl}
   logins-lib: {file: lib/logins.sh}
   login-erl: {file: ejabberd/login.erl}

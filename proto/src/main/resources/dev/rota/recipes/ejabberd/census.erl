@@ -55,7 +55,7 @@ end,
 %% The smoke tests add a few rows for a moment. In a table that has no others, their removal would look like a loss.
 Few = 200,
 Size = fun(Name) ->
-    case {lists:member(Name, [roster, archive_msg, archive_prefs, muc_room]), mnesia:table_info(Name, size)} of
+    case {lists:member(Name, [roster, archive_msg, archive_prefs, muc_room, privacy, vcard, vcard_search]), mnesia:table_info(Name, size)} of
         {true, Total} when Total < Few ->
             length([Row || Row <- mnesia:dirty_match_object(Name, mnesia:table_info(Name, wild_pattern)),
                 binary:match(term_to_binary(element(2, Row)), <<"rota-test-">>) =:= nomatch]);
@@ -82,7 +82,8 @@ Estimates = fun
         || [Name] <- Select(Host, "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite%' AND sql NOT LIKE '%WITHOUT ROWID%'")];
     (_, _) -> []
 end,
-Tested = #{<<"rosterusers">> => "jid", <<"rostergroups">> => "jid", <<"archive">> => "username", <<"archive_prefs">> => "username", <<"muc_room">> => "name"},
+Tested = #{<<"rosterusers">> => "jid", <<"rostergroups">> => "jid", <<"archive">> => "username", <<"archive_prefs">> => "username", <<"muc_room">> => "name",
+    <<"privacy_list">> => "username", <<"privacy_default_list">> => "username", <<"privacy_list_data">> => "value", <<"vcard">> => "username", <<"vcard_search">> => "username"},
 WithoutTests = fun
     (Host, Name, Estimate) when is_map_key(Name, Tested) ->
         [[Counted]] = Select(Host, ["SELECT count(*) FROM (SELECT 1 AS one FROM ", Name, " WHERE ", maps:get(Name, Tested),

@@ -1,4 +1,4 @@
-%% An XMPP client for the test account, which connects to this node. Comes before login.erl. Bound: Account, Password.
+%% An XMPP client for the test account, which connects to this node. Comes before partner.erl and login.erl. Bound: Account, Password.
 Utf8 = fun(Text) -> unicode:characters_to_binary(Text, unicode, file:native_name_encoding()) end,
 {User, Host} = case catch jid:tolower(jid:decode(Utf8(Account))) of
     {Local, Domain, <<>>} when Local =/= <<>> -> {Local, Domain};
@@ -59,19 +59,19 @@ end,
 Capture = fun(Text, Pattern) ->
     case re:run(Text, Pattern, [global, dotall, {capture, [1], binary}]) of {match, Found} -> lists:append(Found); nomatch -> [] end
 end,
-Open = fun(Connection) ->
+Open = fun(Login, Connection) ->
     Exchange(Connection, ["<stream:stream xmlns='jabber:client' xmlns:stream='http://etherx.jabber.org/streams' version='1.0' to='", Host,
-        "' from='", User, "@", Host, "'>"], "</stream:features>", "an XMPP stream")
+        "' from='", Login, "@", Host, "'>"], "</stream:features>", "an XMPP stream")
 end,
 %% Calls Use with a connection that is ready to authenticate, and its features.
-Connected = fun(Use) ->
+Connected = fun(Login, Use) ->
     Tcp = Dial(Addresses),
     try
         First = case maps:get(tls, Options, false) of true -> Encrypt(Tcp); false -> {gen_tcp, Tcp} end,
-        Offered = Open(First),
+        Offered = Open(Login, First),
         {{Transport, Socket} = Client, Features} = case re:run(Offered, "<starttls") of
             nomatch -> {First, Offered};
-            _ -> Exchange(First, "<starttls xmlns='urn:ietf:params:xml:ns:xmpp-tls'/>", "<proceed[^>]*>", "TLS"), Tls = Encrypt(Tcp), {Tls, Open(Tls)}
+            _ -> Exchange(First, "<starttls xmlns='urn:ietf:params:xml:ns:xmpp-tls'/>", "<proceed[^>]*>", "TLS"), Tls = Encrypt(Tcp), {Tls, Open(Login, Tls)}
         end,
         Result = Use(Client, Features),
         Transport:send(Socket, "</stream:stream>"),
@@ -84,9 +84,9 @@ end,
 %% A mechanism is its first message, and a function for the answer to each challenge.
 Hex = fun(Bytes) -> iolist_to_binary([io_lib:format("~2.16.0b", [Byte]) || <<Byte>> <= Bytes]) end,
 Nonce = Hex(crypto:strong_rand_bytes(12)),
-Scram = fun(Hash, Header, Binding) ->
+Scram = fun(Login, Hash, Header, Binding) ->
     Mac = fun(Key, Data) -> try crypto:mac(hmac, Hash, Key, Data) catch error:undef -> crypto:hmac(Hash, Key, Data) end end,
-    Bare = ["n=", string:replace(string:replace(User, "=", "=3D", all), ",", "=2C", all), ",r=", Nonce],
+    Bare = ["n=", string:replace(string:replace(Login, "=", "=3D", all), ",", "=2C", all), ",r=", Nonce],
     Prepared = stringprep:resourceprep(Secret),
     {[Header, Bare], [fun(Challenge) ->
         [Combined, Salt, Rounds] = [hd(Capture(Challenge, ["(?:^|,)", Key, "=([^,]*)"])) || Key <- ["r", "s", "i"]],
@@ -101,13 +101,13 @@ Scram = fun(Hash, Header, Binding) ->
         [Final, ",p=", base64:encode(crypto:exor(ClientKey, Mac(crypto:hash(Hash, ClientKey), [Bare, ",", Challenge, ",", Final])))]
     end]}
 end,
-Digest = fun(Challenge) ->
+Digest = fun(Login, Challenge) ->
     [Theirs] = Capture(Challenge, "nonce=\"([^\"]*)"),
     Md5 = fun(Parts) -> erlang:md5(lists:join(":", Parts)) end,
     Uri = ["xmpp/", Host],
-    ["username=\"", User, "\",realm=\"", Host, "\",nonce=\"", Theirs, "\",cnonce=\"", Nonce, "\",nc=00000001,qop=auth,digest-uri=\"", Uri,
+    ["username=\"", Login, "\",realm=\"", Host, "\",nonce=\"", Theirs, "\",cnonce=\"", Nonce, "\",nc=00000001,qop=auth,digest-uri=\"", Uri,
         "\",charset=utf-8,response=",
-        Hex(Md5([Hex(Md5([Md5([User, Host, Secret]), Theirs, Nonce])), Theirs, "00000001", Nonce, "auth", Hex(Md5(["AUTHENTICATE", Uri]))]))]
+        Hex(Md5([Hex(Md5([Md5([Login, Host, Secret]), Theirs, Nonce])), Theirs, "00000001", Nonce, "auth", Hex(Md5(["AUTHENTICATE", Uri]))]))]
 end,
 Hashes = #{<<"SCRAM-SHA-1">> => sha, <<"SCRAM-SHA-256">> => sha256, <<"SCRAM-SHA-512">> => sha512},
 %% The channel binding of RFC 5929 that needs only the certificate.
@@ -117,10 +117,10 @@ EndPoint = fun({ssl, Socket}) ->
     crypto:hash(case Signed of {Strong, _} when Strong =:= sha384; Strong =:= sha512 -> Strong; _ -> sha256 end, Der)
 end,
 Steps = fun
-    (<<"PLAIN">>, _) -> {[0, User, 0, Secret], []};
-    (<<"DIGEST-MD5">>, _) -> {"", [Digest, fun(_) -> "" end]};
-    (Name, _) when is_map_key(Name, Hashes) -> Scram(maps:get(Name, Hashes), "n,,", "");
-    (Name, Client) -> Scram(maps:get(binary:replace(Name, <<"-PLUS">>, <<>>), Hashes), "p=tls-server-end-point,,", EndPoint(Client))
+    (Login, <<"PLAIN">>, _) -> {[0, Login, 0, Secret], []};
+    (Login, <<"DIGEST-MD5">>, _) -> {"", [fun(Challenge) -> Digest(Login, Challenge) end, fun(_) -> "" end]};
+    (Login, Name, _) when is_map_key(Name, Hashes) -> Scram(Login, maps:get(Name, Hashes), "n,,", "");
+    (Login, Name, Client) -> Scram(Login, maps:get(binary:replace(Name, <<"-PLUS">>, <<>>), Hashes), "p=tls-server-end-point,,", EndPoint(Client))
 end,
 Usable = fun(Name, Features) ->
     lists:member(Name, [<<"PLAIN">>, <<"DIGEST-MD5">> | maps:keys(Hashes)]) orelse
@@ -128,8 +128,8 @@ Usable = fun(Name, Features) ->
 end,
 Encoded = fun(Data) -> base64:encode(iolist_to_binary(Data)) end,
 %% The profile is sasl, or sasl2 of XEP-0388.
-Authenticate = fun(Client, Profile, Name) ->
-    {Initial, Answers} = Steps(Name, Client),
+Authenticate = fun(Login, Client, Profile, Name) ->
+    {Initial, Answers} = Steps(Login, Name, Client),
     {Namespace, Request} = case Profile of
         sasl -> {"urn:ietf:params:xml:ns:xmpp-sasl", ["<auth xmlns='urn:ietf:params:xml:ns:xmpp-sasl' mechanism='", Name, "'>", Encoded(Initial), "</auth>"]};
         sasl2 -> {"urn:xmpp:sasl:2", ["<authenticate xmlns='urn:xmpp:sasl:2' mechanism='", Name, "'>",
@@ -186,12 +186,38 @@ Ask = fun(Client, Type, To, Payload, What) ->
     Expect(Client, ["<iq", Id], What)
 end,
 %% Calls Use with a session and its address.
-InSession = fun(Mechanism, Use) ->
-    Connected(fun(Client, _) ->
-        Authenticate(Client, sasl, Mechanism),
-        Open(Client),
+InSession = fun(Login, Mechanism, Use) ->
+    Connected(Login, fun(Client, _) ->
+        Authenticate(Login, Client, sasl, Mechanism),
+        Open(Login, Client),
         Bound = Ask(Client, "set", "", ["<bind xmlns='urn:ietf:params:xml:ns:xmpp-bind'><resource>rota-",
             integer_to_list(rand:uniform(1000000000)), "</resource></bind>"], "a session"),
         Use(Client, hd(Capture(Bound, "<jid>([^<]*)")))
     end)
+end,
+
+Bare = [User, "@", Host],
+Me = jid:make(User, Host),
+%% An account that the operator has named may have data of its own, and several nodes may share it.
+Own = re:run(User, "^rota-test-.*-[0-9a-f]{8}$") =/= nomatch,
+On = fun(Module) -> gen_mod:is_loaded(Host, Module) end,
+Setting = fun(Module, Key, Default) -> try gen_mod:get_module_opt(Host, Module, Key) catch _:_ -> Default end end,
+Allows = fun(Rule) -> acl:match_rule(Host, Rule, Me) =:= allow end,
+Contains = fun(Xml, Part) -> binary:match(Xml, iolist_to_binary(Part)) =/= nomatch end,
+
+Body = fun(Tag) -> ["<body>smoke test ", 195, 169, " ", Nonce, " ", Tag, "</body>"] end,
+Message = fun(Type, To, Tag) ->
+    ["<message xmlns='jabber:client' type='", Type, "' id='", Tag, "' to='", To, "'>", Body(Tag),
+        case Type of "headline" -> "<no-store xmlns='urn:xmpp:hints'/>"; "chat" when not Own -> "<no-permanent-store xmlns='urn:xmpp:hints'/>"; _ -> "" end,
+        "</message>"]
+end,
+%% A message that a node routes without a sender's session, so that it is archived only as a received one.
+Route = fun(Call, Xml) ->
+    Call(ejabberd_router, route, [Call(xmpp, set_from, [Call(xmpp, decode, [fxml_stream:parse_element(iolist_to_binary(Xml))]), Me])])
+end,
+%% Returns once the session has handled all that was sent before.
+Settle = fun(Client, Address) ->
+    Tag = integer_to_list(erlang:unique_integer([positive])),
+    Send(Client, Message("headline", Address, Tag)),
+    Expect(Client, [Body(Tag)], "its own message")
 end,

@@ -193,12 +193,12 @@ refuse_namesake() {
   fi
 }
 
-# program FILE [Name=value]...: the Erlang expressions of a file, with the names bound to strings. Those of the file $preamble come first.
+# program FILE [Name=value]...: the Erlang expressions of a file, with the names bound to strings. Those of the files $preamble and $parts come first.
 # The program $first_program runs before them, in a scope of its own.
 program() {
   body=$1
   shift
-  bindings "$@" | sed '$s/\.$/ end)./' "$ROTA_PRELUDE_ERL" - ${preamble:+"$preamble"} "$body"
+  bindings "$@" | sed '$s/\.$/ end)./' "$ROTA_PRELUDE_ERL" - ${preamble:+"$preamble"} ${parts:+"$parts"} "$body"
 }
 
 bindings() {

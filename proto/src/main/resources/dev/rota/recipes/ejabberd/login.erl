@@ -1,32 +1,8 @@
 %% Does what users do on this node, and says each part that fails: logs in with each password mechanism, exchanges messages through this
-%% node and up to three others, and uses the modules that are on, as far as the access rules allow. Follows client.erl.
+%% node and up to three others, and uses the modules that are on, as far as the access rules allow. Follows partner.erl.
 %% Everything that it stores is removed again, and has "rota-test-" in its key, which the census leaves out.
 Began = erlang:monotonic_time(millisecond),
-Bare = [User, "@", Host],
-Me = jid:make(User, Host),
-%% An account that the operator has named may have data of its own, and several nodes may share it.
-Own = re:run(User, "^rota-test-.*-[0-9a-f]{8}$") =/= nomatch,
-On = fun(Module) -> gen_mod:is_loaded(Host, Module) end,
-Setting = fun(Module, Key, Default) -> try gen_mod:get_module_opt(Host, Module, Key) catch _:_ -> Default end end,
-Allows = fun(Rule) -> acl:match_rule(Host, Rule, Me) =:= allow end,
-Contains = fun(Xml, Part) -> binary:match(Xml, iolist_to_binary(Part)) =/= nomatch end,
 
-Body = fun(Tag) -> ["<body>smoke test ", 195, 169, " ", Nonce, " ", Tag, "</body>"] end,
-Message = fun(Type, To, Tag) ->
-    ["<message xmlns='jabber:client' type='", Type, "' id='", Tag, "' to='", To, "'>", Body(Tag),
-        case Type of "headline" -> "<no-store xmlns='urn:xmpp:hints'/>"; "chat" when not Own -> "<no-permanent-store xmlns='urn:xmpp:hints'/>"; _ -> "" end,
-        "</message>"]
-end,
-%% A message that a node routes without a sender's session, so that it is archived only as a received one.
-Route = fun(Call, Xml) ->
-    Call(ejabberd_router, route, [Call(xmpp, set_from, [Call(xmpp, decode, [fxml_stream:parse_element(iolist_to_binary(Xml))]), Me])])
-end,
-%% Returns once the session has handled all that was sent before.
-Settle = fun(Client, Address) ->
-    Tag = integer_to_list(erlang:unique_integer([positive])),
-    Send(Client, Message("headline", Address, Tag)),
-    Expect(Client, [Body(Tag)], "its own message")
-end,
 Item = fun(Title, Test) ->
     try
         case get(failed) =:= true andalso erlang:monotonic_time(millisecond) - Began > 6000 of
@@ -63,8 +39,8 @@ Offline = fun(Client, Address) ->
     Send(Client, Message("chat", Bare, "second")),
     Settle(Client, Address),
     Send(Client, "<presence/>"),
-    Contains(Expect(Client, [Nonce], "the messages that were sent while it was offline"), Body("first"))
-        orelse Fail("the first of two offline messages was lost, changed or overtaken", []),
+    Require(Expect(Client, [Nonce], "the messages that were sent while it was offline"), [Body("first"), "<delay"],
+        "the first of two offline messages was lost, changed or overtaken"),
     Expect(Client, [Body("second")], "the second of two offline messages"),
     true
 end,
@@ -87,10 +63,11 @@ Roster = fun(Client) ->
     end
 end,
 
-Search = fun(Client, Archive) ->
-    Ask(Client, "set", Archive, "<query xmlns='urn:xmpp:mam:2'><set xmlns='http://jabber.org/protocol/rsm'><max>20</max><before/></set></query>",
+Page = fun(Client, Archive, Filter, Range) ->
+    Ask(Client, "set", Archive, ["<query xmlns='urn:xmpp:mam:2'>", Filter, "<set xmlns='http://jabber.org/protocol/rsm'>", Range, "</set></query>"],
         "an answer from the archive")
 end,
+Search = fun(Client, Archive) -> Page(Client, Archive, "", "<max>30</max><before/>") end,
 Archived = fun(Client, Tag, What) -> Expect(Client, ["<result", Body(Tag)], [What, " from the archive"]) end,
 SearchActivates = Setting(mod_mam, request_activates_archiving, false),
 %% Whether the account's messages are archived from now on.
@@ -104,11 +81,22 @@ end,
 Archive = fun(Client, Address, Expected) ->
     Expected =/= [] andalso begin
         Send(Client, Message("chat", Host, "sent")),
+        Settle(Client, Address),
         Route(fun erlang:apply/3, Message("chat", Address, "received")),
         Settle(Client, Address)
     end,
     Search(Client, ""),
-    [Archived(Client, Tag, What) || {Tag, What} <- Expected]
+    Found = [Archived(Client, Tag, What) || {Tag, What} <- Expected],
+    %% A client catches up from the last message that it knows, and shows one conversation at a time.
+    Found =/= [] andalso begin
+        put(Client, {[], element(2, get(Client))}),
+        Page(Client, "", "", ["<max>30</max><after>", hd(Capture(hd(Found), "<result[^>]* id='([^']*)")), "</after>"]),
+        Archived(Client, "received", "the messages after a known one"),
+        Stanza(Client, ["<result", Body("sent")], 0) =:= none orelse Fail("the archive repeats a message that the client knows", []),
+        Page(Client, "", ["<x xmlns='jabber:x:data' type='submit'><field var='FORM_TYPE'><value>urn:xmpp:mam:2</value></field><field var='with'><value>",
+            Host, "</value></field></x>"], "<max>30</max>"),
+        Archived(Client, "sent", "one conversation")
+    end
 end,
 
 %% The name is the same in every run, which therefore destroys what an interrupted one has left. A room runs on the node that creates it.
@@ -127,7 +115,10 @@ MayCreateRoom = fun() ->
         %% Its log files would stay.
         andalso not (On(mod_muc_log) andalso RoomDefault(logging))
 end,
-Room = fun(Client, Other) ->
+%% Other defaults may keep a stranger out, or restrict what it may do.
+OpenToAll = lists:all(fun({Key, _}) -> lists:member(Key, [mam, persistent, public, public_list, anonymous, allow_subscription, lang, title]) end, RoomDefaults)
+    andalso RoomSetting(min_message_interval, 0) + RoomSetting(min_presence_interval, 0) == 0,
+Room = fun({Client, _} = Mine, Other, Guest) ->
     Address = [RoomName, "@", Service],
     Join = fun(Session, Nick) ->
         Send(Session, ["<presence to='", Address, "/", Nick, Nonce, "'><x xmlns='http://jabber.org/protocol/muc'><password>",
@@ -139,7 +130,8 @@ Room = fun(Client, Other) ->
         Other =:= Client orelse Join(Other, "b"),
         Send(Client, Message("groupchat", Address, "room")),
         [Expect(Session, [Body("room")], "a message in a room") || Session <- lists:usort([Client, Other])],
-        On(mod_mam) andalso RoomDefault(mam) andalso begin Search(Client, Address), Archived(Client, "room", "a room's message") end
+        On(mod_mam) andalso RoomDefault(mam) andalso begin Search(Client, Address), Archived(Client, "room", "a room's message") end,
+        Guest =/= none andalso OpenToAll andalso Participant(Address, Mine, Guest, Join)
     after
         Destroyed = catch Ask(Client, "set", Address, "<query xmlns='http://jabber.org/protocol/muc#owner'><destroy/></query>", "its room destroyed"),
         put(destroyed, Destroyed),
@@ -157,8 +149,24 @@ Requests = [
     {mod_private, "get", "", "<query xmlns='jabber:iq:private'><storage xmlns='storage:bookmarks'/></query>"},
     {mod_vcard, "get", "", "<vCard xmlns='vcard-temp'/>"}],
 
+%% A slow traffic shaper must not use up the time limit.
+InTime = fun() -> erlang:monotonic_time(millisecond) - Began < 4000 end,
+HasPartner = Own andalso ejabberd_auth:check_password(Partner, <<>>, Host, Secret) =:= true
+    andalso not (On(mod_block_strangers) andalso not Setting(mod_block_strangers, allow_local_users, true)),
+WithPartner = fun(Mechanism, Mine, Second, {Other, OtherAddress} = Theirs) ->
+    Send(Other, "<presence/>"),
+    Settle(Other, OtherAddress),
+    MaySubscribe = On(mod_roster) andalso Allows(Setting(mod_roster, access, all)) andalso Setting(mod_pres_counter, count, 5) >= 5,
+    [Item(Title, Test) || {Title, true, Test} <- [
+        {"contacts", MaySubscribe, fun() -> Contacts(Mine, Theirs) end},
+        {"two users", true, fun() -> Chat(Mine, Theirs) end},
+        {"carbons", On(mod_carboncopy) andalso Second =/= Mine, fun() -> Carbons(Mine, Second, Theirs) end},
+        {"profile", On(mod_vcard) andalso lists:member(Setting(mod_vcard, db_type, none), [mnesia, sql]), fun() -> Profile(Mine, Theirs) end},
+        {"blocking", On(mod_blocking), fun() -> Blocking(Mine, Theirs) end},
+        {"resumption", On(mod_stream_mgmt) andalso Second =/= Mine, fun() -> Resumption(Mechanism, Mine) end}], InTime()]
+end,
 %% With a second session, or the same one if the account may have only one.
-Together = fun(Client, Address, Other, OtherAddress, WasOffline) ->
+Together = fun(Mechanism, {Client, _} = Mine, {Other, OtherAddress} = Second, WasOffline) ->
     Other =:= Client orelse Item("presence", fun() ->
         Send(Other, "<presence/>"),
         Expect(Client, ["<presence", ["from='", OtherAddress, "'"]], "the presence of its second session"),
@@ -166,7 +174,11 @@ Together = fun(Client, Address, Other, OtherAddress, WasOffline) ->
         WasOffline andalso Stanza(Other, [Body("first")], 0) =/= none andalso Fail("an offline message was delivered again", [])
     end),
     Item("chat", fun() -> Send(Client, Message("chat", OtherAddress, "chat")), Expect(Other, [Body("chat")], "a chat message") end),
-    MayCreateRoom() andalso Item("room", fun() -> Room(Client, Other) end)
+    InRoom = fun(Guest) -> MayCreateRoom() andalso Item("room", fun() -> Room(Mine, Other, Guest) end) end,
+    case HasPartner andalso InTime() of
+        true -> InSession(Partner, Mechanism, fun(Guest, Address) -> WithPartner(Mechanism, Mine, Second, {Guest, Address}), InRoom({Guest, Address}) end);
+        false -> InRoom(none)
+    end
 end,
 Use = fun(Mechanism, Client, Address) ->
     Settle(Client, Address),
@@ -178,15 +190,18 @@ Use = fun(Mechanism, Client, Address) ->
     WasOffline orelse Send(Client, "<presence/>"),
     On(mod_roster) andalso Item("roster", fun() -> Roster(Client) end),
     case ejabberd_shaper:match(Host, max_user_sessions, Me) of
-        1 -> Together(Client, Address, Client, Address, WasOffline);
-        _ -> InSession(Mechanism, fun(Other, OtherAddress) -> Together(Client, Address, Other, OtherAddress, WasOffline) end)
+        1 -> Together(Mechanism, {Client, Address}, {Client, Address}, WasOffline);
+        _ -> InSession(User, Mechanism, fun(Other, OtherAddress) -> Together(Mechanism, {Client, Address}, {Other, OtherAddress}, WasOffline) end)
     end,
     Expected = [{"sent", "a sent message"}, {"received", "a received message"} | [{"first", "an offline message"} || WasOffline]],
     On(mod_mam) andalso (Own orelse not SearchActivates) andalso Item("archive", fun() -> Archive(Client, Address, [Each || Archives, Each <- Expected]) end),
     [Item(Module, fun() -> Ask(Client, Type, To, Payload, "an answer") end) || {Module, Type, To, Payload} <- Requests, On(Module)]
 end,
 %% Also removes what a crash of the node, or a faulty module, has left.
-Purge = fun() -> [catch Module:remove_user(User, Host) || Own, Module <- [mod_offline, mod_mam], On(Module)] end,
+Purge = fun() ->
+    [catch Module:remove_user(Login, Host) || Own, Login <- [User | [Partner || HasPartner]],
+        Module <- [mod_roster, mod_privacy, mod_vcard, mod_offline, mod_mam], On(Module)]
+end,
 %% Two runs with one account would take each other's offline messages. The lock ends with its process.
 Alone = fun(Test) ->
     Lock = {{rota_smoke_test, User, Host}, self()},
@@ -197,19 +212,19 @@ Alone = fun(Test) ->
     end
 end,
 
-Mechanisms = Connected(fun(_, Features) ->
-    [{Profile, Name} || {Profile, Element} <- [{sasl, "mechanisms"}, {sasl2, "authentication"}],
+Mechanisms = Connected(User, fun(_, Features) ->
+    [{Framing, Name} || {Framing, Element} <- [{sasl, "mechanisms"}, {sasl2, "authentication"}],
         List <- Capture(Features, ["<", Element, " (.*?)</", Element, ">"]), Name <- Capture(List, "<mechanism>([^<]*)"), Usable(Name, Features)]
 end),
 Attempts = [{Mechanism, spawn_monitor(fun() ->
-    exit(try Connected(fun(Client, _) -> Authenticate(Client, Profile, Name) end) of _ -> passed
+    exit(try Connected(User, fun(Client, _) -> Authenticate(User, Client, Framing, Name) end) of _ -> passed
     catch throw:{rota, Why} -> {failed, Why}; _:Reason -> {failed, io_lib:format("~0P", [Reason, 3])} end)
-end)} || {Profile, Name} = Mechanism <- Mechanisms],
+end)} || {Framing, Name} = Mechanism <- Mechanisms],
 Results = [receive {'DOWN', Monitor, _, _, Result} -> {Mechanism, Result} end || {Mechanism, {_, Monitor}} <- Attempts],
 Title = fun({sasl, Name}) -> Name; ({sasl2, Name}) -> [Name, " over SASL2"] end,
 try
     case {[Name || {{sasl, Name}, passed} <- Results], Results} of
-        {[Working | _], _} -> Alone(fun() -> InSession(Working, fun(Client, Address) -> Use(Working, Client, Address) end) end);
+        {[Working | _], _} -> Alone(fun() -> InSession(User, Working, fun(Client, Address) -> Use(Working, Client, Address) end) end);
         {[], []} -> Fail("port ~b offers no mechanism for a password", [Port]);
         {[], [{Mechanism, {failed, Why}} | _]} -> Fail("no login works; with ~s, ~ts", [Title(Mechanism), Why])
     end,

@@ -5,7 +5,7 @@ set -eu
 . "$ROTA_COMMON"
 
 server_code() { evaluate "$ROTA_AUTH_CODE_ERL"; }
-use_account() { preamble=$ROTA_CLIENT_ERL evaluate "$ROTA_LOGIN_ERL" "Account=$ROTA_TEST_ACCOUNT" "Password=$ROTA_TEST_PASSWORD"; }
+use_account() { preamble=$ROTA_CLIENT_ERL parts=$ROTA_PARTNER_ERL evaluate "$ROTA_LOGIN_ERL" "Account=$ROTA_TEST_ACCOUNT" "Password=$ROTA_TEST_PASSWORD"; }
 
 # ejabberd never locks an account that it stores itself, such as Rota's, but a directory may.
 log_in() {
