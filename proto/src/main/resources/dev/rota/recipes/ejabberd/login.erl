@@ -16,7 +16,7 @@ Item = fun(Title, Test) ->
     end
 end,
 
-FromPeers = fun(Client, Address) ->
+FromPeers = fun(Client, Address, Type, To) ->
     {Before, After} = lists:splitwith(fun(Node) -> Node < node() end, lists:sort(mnesia:system_info(running_db_nodes) -- [node()])),
     [begin
         %% An error is logged on the node of the group leader, and must stay on the peer.
@@ -25,9 +25,15 @@ FromPeers = fun(Client, Address) ->
             [group_leader(Theirs, self()) || Theirs <- [rpc:call(Peer, erlang, whereis, [init], 2000)], is_pid(Theirs)],
             try rpc:call(Peer, Module, Function, Arguments, 2000) after group_leader(Leader, self()) end
         end,
-        Eventually(2000, fun() -> is_pid(Call(ejabberd_sm, get_session_pid, tuple_to_list(jid:tolower(jid:decode(Address))))) end),
+        {_, _, Resource} = jid:tolower(jid:decode(Address)),
+        Eventually(2000, fun() ->
+            case To of
+                Address -> is_pid(Call(ejabberd_sm, get_session_pid, [User, Host, Resource]));
+                _ -> (catch lists:keymember(Resource, 2, Call(ejabberd_sm, get_user_present_resources, [User, Host]))) =:= true
+            end
+        end),
         %% The peer may run a release with other records, so it makes them itself.
-        Xml = string:replace(iolist_to_binary(Message("headline", Address, "peer")), " to=", [" from='", Address, "' to="]),
+        Xml = string:replace(iolist_to_binary(Message(Type, To, "peer")), " to=", [" from='", Address, "' to="]),
         Call(ejabberd_router, route, [Call(xmpp, decode, [fxml_stream:parse_element(iolist_to_binary(Xml))])]),
         Expect(Client, [Body("peer")], ["a message from ", atom_to_list(Peer)])
     end || Peer <- lists:sublist(After ++ Before, 3), Serves(Peer)]
@@ -161,7 +167,7 @@ WithPartner = fun(Mechanism, Mine, Second, {Other, OtherAddress} = Theirs) ->
         {"contacts", MaySubscribe, fun() -> Contacts(Mine, Theirs) end},
         {"two users", true, fun() -> Chat(Mine, Theirs) end},
         {"carbons", On(mod_carboncopy) andalso Second =/= Mine, fun() -> Carbons(Mine, Second, Theirs) end},
-        {"profile", On(mod_vcard) andalso lists:member(Setting(mod_vcard, db_type, none), [mnesia, sql]), fun() -> Profile(Mine, Theirs) end},
+        {"profile", On(mod_vcard) andalso lists:member(Setting(mod_vcard, db_type, none), [mnesia, sql]), fun() -> Profile(Theirs) end},
         {"blocking", On(mod_blocking), fun() -> Blocking(Mine, Theirs) end},
         {"resumption", On(mod_stream_mgmt) andalso Second =/= Mine, fun() -> Resumption(Mechanism, Mine) end}], InTime()]
 end,
@@ -182,12 +188,13 @@ Together = fun(Mechanism, {Client, _} = Mine, {Other, OtherAddress} = Second, Wa
 end,
 Use = fun(Mechanism, Client, Address) ->
     Settle(Client, Address),
-    FromPeers(Client, Address),
+    FromPeers(Client, Address, "headline", Address),
     Archives = On(mod_mam) andalso Item("archive", fun() -> StartArchive(Client) end),
     %% Another client of the account would get the messages at once.
     TestsOffline = On(mod_offline) andalso Eventually(300, Absent),
     WasOffline = TestsOffline andalso Item("offline messages", fun() -> Offline(Client, Address) end),
     WasOffline orelse Send(Client, "<presence/>"),
+    Own andalso Item("chat", fun() -> Settle(Client, Address), FromPeers(Client, Address, "chat", Bare) end),
     On(mod_roster) andalso Item("roster", fun() -> Roster(Client) end),
     case ejabberd_shaper:match(Host, max_user_sessions, Me) of
         1 -> Together(Mechanism, {Client, Address}, {Client, Address}, WasOffline);

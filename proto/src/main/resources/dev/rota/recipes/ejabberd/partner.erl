@@ -14,6 +14,8 @@ end,
 Presence = fun(Client, Type, To) -> Send(Client, ["<presence type='", Type, "' to='", To, "'/>"]) end,
 RosterQuery = fun(Client, Type, Content, What) -> Ask(Client, Type, "", ["<query xmlns='jabber:iq:roster'>", Content, "</query>"], What) end,
 
+Typing = "<composing xmlns='http://jabber.org/protocol/chatstates'/>",
+
 Subscribe = fun({Client, _}, Address, {Other, _}, OtherAddress) ->
     Presence(Client, "subscribe", OtherAddress),
     Expect(Other, ["<presence", "type='subscribe'", Attribute("from", Address)], "a request to see its presence"),
@@ -53,6 +55,11 @@ Chat = fun({Client, Address} = Mine, {Other, OtherAddress} = Theirs) ->
     Expect(Client, ["<iq", "id='call'", Unknown], "another user's request"),
     Send(Client, ["<iq type='result' id='call' to='", OtherAddress, "'/>"]),
     Expect(Other, ["<iq", "id='call'"], "another user's answer"),
+    Send(Other, ["<message type='chat' to='", Bare, "'>", Typing, "</message>"]),
+    Expect(Client, [Typing], "notice that another user is typing"),
+    Long = [Body("long"), "<thread>", binary:copy(Nonce, 500), "&amp;&lt;</thread>"],
+    Route(fun erlang:apply/3, ["<message xmlns='jabber:client' to='", PartnerBare, "'>", Long, "</message>"]),
+    Expect(Other, [Body("long"), tl(Long)], "a long message"),
     Never(Theirs, Mine, [Body("bare")], "a message was delivered twice")
 end,
 
@@ -84,15 +91,14 @@ Blocking = fun({Client, Address} = Mine, {Other, _} = Theirs) ->
     Expect(Client, [Body("unblocked")], "the message of a user who is no longer blocked")
 end,
 
-Profile = fun({Client, _}, {Other, _}) ->
-    Fields = [["<FN>", Nonce, "</FN>"], "<NICKNAME>rota-test</NICKNAME>", ["<DESC>", 195, 169, "</DESC>"]],
-    Card = ["<vCard xmlns='vcard-temp'>", Fields, "</vCard>"],
-    case On(mod_avatar) of
-        %% It would answer the request with a PEP node, which changes how the cluster can be upgraded.
-        true -> mod_vcard:set_vcard(User, Host, fxml_stream:parse_element(iolist_to_binary(Card)));
-        false -> Ask(Client, "set", "", Card, "its profile stored")
-    end,
-    Require(Ask(Other, "get", Bare, "<vCard xmlns='vcard-temp'/>", "another user's profile"), Fields, "a profile lacks what was stored")
+%% The request is handed to the module directly: mod_avatar would add a PEP node, which changes how the cluster can be upgraded.
+Profile = fun({Other, _}) ->
+    Photo = base64:encode(<<137, "PNG", 13, 10, 26, 10, (binary:copy(Nonce, 1000))/binary>>),
+    Fields = [["<FN>", Nonce, "</FN>"], "<NICKNAME>rota-test</NICKNAME>", ["<DESC>", 195, 169, "</DESC>"], ["<BINVAL>", Photo, "</BINVAL>"]],
+    Request = ["<iq xmlns='jabber:client' type='set' id='profile' from='", Bare, "' to='", Bare, "'><vCard xmlns='vcard-temp'>",
+        lists:droplast(Fields), "<PHOTO><TYPE>image/png</TYPE>", lists:last(Fields), "</PHOTO></vCard></iq>"],
+    mod_vcard:vcard_iq_set(xmpp:decode_els(xmpp:decode(fxml_stream:parse_element(iolist_to_binary(Request))))),
+    Require(Ask(Other, "get", Bare, "<vCard xmlns='vcard-temp'/>", "another user's profile"), Fields, "a profile with a photo was not stored whole")
 end,
 
 %% A phone loses its connection after it has acknowledged one of two messages, and resumes its session.
@@ -101,6 +107,9 @@ Resumption = fun(Mechanism, {Client, _}) ->
     Interrupted = InSession(Partner, Mechanism, fun({Transport, Socket} = Phone, Address) ->
         Send(Phone, ["<enable ", Sm, " resume='true'/>"]),
         Enabled = Expect(Phone, [Sm], "stream management"),
+        %% A session lasts for many stanzas. Messages without a body are stored nowhere.
+        Filler = xmpp:decode(fxml_stream:parse_element(iolist_to_binary(["<message xmlns='jabber:client' type='headline' from='", Bare, "' to='", Address, "'/>"]))),
+        Setting(mod_stream_mgmt, max_ack_queue, 0) >= 1000 andalso lists:foreach(fun ejabberd_router:route/1, lists:duplicate(300, Filler)),
         [Send(Client, Message("headline", Address, Tag)) || Tag <- ["acknowledged", "pending"]],
         Expect(Phone, [Body("pending")], "a message with stream management"),
         %% Whatever else has arrived came before the two.
@@ -133,6 +142,15 @@ Participant = fun(Room, {Owner, _}, {Other, _}, Join) ->
     [Expect(Session, [Body("participant"), ["/c", Nonce]], "a participant's message") || Session <- [Owner, Other]],
     Send(Other, Message("chat", [Room, "/a", Nonce], "private")),
     Expect(Owner, [Body("private")], "a private message in a room"),
-    Send(Other, ["<presence type='unavailable' to='", Room, "/c", Nonce, "'/>"]),
-    Expect(Owner, ["<presence", "type='unavailable'", ["/c", Nonce]], "notice that a user has left")
+    Send(Other, ["<message type='groupchat' to='", Room, "'>", Typing, "</message>"]),
+    Expect(Owner, [Typing, ["/c", Nonce]], "notice that a participant is typing"),
+    Send(Other, ["<presence to='", Room, "/c", Nonce, "'><show>away</show><status>in a room</status></presence>"]),
+    Expect(Owner, ["<presence", ["/c", Nonce], "in a room"], "a participant's status"),
+    Ask(Other, "get", Room, "<query xmlns='http://jabber.org/protocol/disco#info'/>", "a room's description"),
+    Ask(Owner, "get", Room, "<query xmlns='http://jabber.org/protocol/muc#owner'/>", "a room's settings"),
+    Send(Other, ["<presence to='", Room, "/d", Nonce, "'/>"]),
+    Expect(Owner, ["<presence", ["from='", Room, "/d", Nonce]], "a participant's new nickname"),
+    Send(Other, ["<presence type='unavailable' to='", Room, "/d", Nonce, "'/>"]),
+    Expect(Owner, ["<presence", "type='unavailable'", ["from='", Room, "/d", Nonce]], "notice that a user has left"),
+    Join(Other, "e")
 end,
