@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Why a plan, or the upgrade to a release, is not carried out unattended.
+ * Why a plan, or the upgrade to a release, does not run unattended.
  *
  * @param subject names the release or the plan
  * @param cause ends with the command for the operator, and may quote a product unless {@link NoticeText} admits the code

@@ -25,7 +25,7 @@ record ScriptCommands(OperatorWorld world, Client client) {
     void run(Arguments a) throws Refusal {
         String verb = a.at(2).toUpperCase(Locale.ROOT);
         switch (a.at(2)) {
-            case "confirm", "retry", "abort" -> control(RunControl.valueOf("RUN_CONTROL_" + verb));
+            case "confirm", "retry", "abort" -> control(RunControl.valueOf("RUN_CONTROL_" + verb), a.at(3));
             case "pause", "resume", "remove" -> {
                 var q = ControlStandingScriptRequest.newBuilder()
                         .setName(a.at(3))
@@ -40,10 +40,10 @@ record ScriptCommands(OperatorWorld world, Client client) {
         }
     }
 
-    private void control(RunControl control) throws Refusal {
-        var q = ControlRunRequest.newBuilder().setRun(NAME).setControl(control);
+    private void control(RunControl control, String name) throws Refusal {
+        var q = ControlRunRequest.newBuilder().setRun(name).setControl(control);
         if (control == RunControl.RUN_CONTROL_CONFIRM) {
-            world.committed().runs().named(NAME).ifPresent(world.commands()::undoneManually);
+            world.committed().runs().named(name).ifPresent(world.commands()::undoneManually);
         }
         client.call(
                 control.name(),

@@ -22,7 +22,7 @@ import java.util.Random;
 
 /**
  * Nights of a nightly backup, a weekly script and a release policy on one cluster, whose windows overlap. Releases appear, and faults come
- * and go. An operator answers only the holds that a failover causes in a turn.
+ * and go. An operator answers only what a failover leaves unknown.
  */
 final class UnattendedYear {
     private static final Duration OPENING = Duration.ofMinutes(30);
@@ -103,6 +103,13 @@ final class UnattendedYear {
         if (turnIsHeld() && night >= troubleEnds) {
             s.run("rota rollouts retry shop", "settle");
         }
+        if (world.committed()
+                .runs()
+                .blocking("weekly")
+                .flatMap(Run::unknownCommand)
+                .isPresent()) {
+            s.run("rota run abort weekly");
+        }
         boolean mayFail = night < troubleEnds;
         if (eventful && night >= troubleEnds) {
             mayFail = day(night);
@@ -115,12 +122,13 @@ final class UnattendedYear {
         world.sleep(AWAKE.toMillis() + random.nextInt(15_000));
         if (eventful && random.nextInt(10) == 0) {
             s.run("leader " + Events.LEADER_FAULTS.get(random.nextInt(Events.LEADER_FAULTS.size())), "sleep 100");
+            mayFail = true;
         }
         // A policy needs some seconds to notice that the cluster is free.
         do {
             world.await(OPENING.toMillis(), this::quiet);
         } while (world.await(8_000, () -> !quiet()) && world.schedule().now().isBefore(opens.plus(OPENING)));
-        mayFail |= eventful && turnIsHeld();
+
         skipTo(opens.plus(OPENING));
         world.sleep(mayFail ? 200_000 : 3_000);
 
