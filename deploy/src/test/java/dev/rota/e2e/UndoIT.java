@@ -69,8 +69,10 @@ class UndoIT {
         await("three serving nodes")
                 .atMost(Scene.LONG)
                 .until(() -> scene.rota().nodes().stream()
-                        .allMatch(node -> Json.text(node, "status").equals("serving")
-                                && Json.list(node, "members").size() == 3));
+                                .filter(node -> Json.text(node, "status").equals("serving")
+                                        && Json.list(node, "members").size() == 3)
+                                .count()
+                        == 3);
         assertThat(greetings()).containsExactly("hello n1", "hello n2", "hullo n3");
 
         assertThat(shell.run(Scene.HELD, "rota doctor shop").replaceAll("\\s+", " "))
