@@ -123,7 +123,8 @@ MayCreateRoom = fun() ->
 end,
 %% Other defaults may keep a stranger out, or restrict what it may do.
 OpenToAll = lists:all(fun({Key, _}) -> lists:member(Key, [mam, persistent, public, public_list, anonymous, allow_subscription, lang, title]) end, RoomDefaults)
-    andalso RoomSetting(min_message_interval, 0) + RoomSetting(min_presence_interval, 0) == 0,
+    andalso RoomSetting(min_message_interval, 0) + RoomSetting(min_presence_interval, 0) == 0
+    andalso lists:all(fun(Shaper) -> RoomSetting(Shaper, none) =:= none end, [user_message_shaper, user_presence_shaper, room_shaper]),
 Room = fun({Client, _} = Mine, Other, Guest) ->
     Address = [RoomName, "@", Service],
     Join = fun(Session, Nick) ->

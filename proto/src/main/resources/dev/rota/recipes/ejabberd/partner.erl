@@ -16,6 +16,14 @@ RosterQuery = fun(Client, Type, Content, What) -> Ask(Client, Type, "", ["<query
 
 Typing = "<composing xmlns='http://jabber.org/protocol/chatstates'/>",
 
+%% Many messages in a row must all arrive, and in order. They are routed past the session's traffic shaper.
+Burst = fun(Type, From, To, Client, What) ->
+    Texts = [["<body>", integer_to_list(Number), " ", Nonce, "</body>"] || Number <- lists:seq(1, 30)],
+    [ejabberd_router:route(xmpp:decode(fxml_stream:parse_element(iolist_to_binary(["<message xmlns='jabber:client' type='", Type, "' from='", From,
+        "' to='", To, "'>", Text, "<no-permanent-store xmlns='urn:xmpp:hints'/></message>"])))) || Text <- Texts],
+    [Require(Expect(Client, [[" ", Nonce, "</body>"]], What), [Text], "messages were lost or overtaken") || Text <- Texts]
+end,
+
 Subscribe = fun({Client, _}, Address, {Other, _}, OtherAddress) ->
     Presence(Client, "subscribe", OtherAddress),
     Expect(Other, ["<presence", "type='subscribe'", Attribute("from", Address)], "a request to see its presence"),
@@ -29,7 +37,8 @@ Contacts = fun({Client, _} = Mine, {Other, OtherAddress} = Theirs) ->
     Lacks(RosterQuery(Client, "get", "", "its roster"), [Entry]) andalso begin
         Subscribe(Mine, Bare, Theirs, PartnerBare),
         Subscribe(Theirs, PartnerBare, Mine, Bare),
-        RosterQuery(Client, "set", ["<item ", Entry, " name='", Nonce, "'><group>rota-test-a</group><group>rota-test-b</group></item>"], "a contact renamed"),
+        Renamed = ["<item ", Entry, " name='", Nonce, "'><group>rota-test-a</group><group>rota-test-b</group></item>"],
+        RosterQuery(Client, "set", Renamed, "a contact renamed"),
         Require(RosterQuery(Client, "get", "", "its roster"), [Entry, Nonce, "subscription='both'", "rota-test-a", "rota-test-b"],
             "a renamed contact has lost its subscription, its name or a group")
     end,
@@ -60,6 +69,7 @@ Chat = fun({Client, Address} = Mine, {Other, OtherAddress} = Theirs) ->
     Long = [Body("long"), "<thread>", binary:copy(Nonce, 500), "&amp;&lt;</thread>"],
     Route(fun erlang:apply/3, ["<message xmlns='jabber:client' to='", PartnerBare, "'>", Long, "</message>"]),
     Expect(Other, [Body("long"), tl(Long)], "a long message"),
+    Burst("chat", OtherAddress, Address, Client, "a series of messages"),
     Never(Theirs, Mine, [Body("bare")], "a message was delivered twice")
 end,
 
@@ -97,8 +107,14 @@ Profile = fun({Other, _}) ->
     Fields = [["<FN>", Nonce, "</FN>"], "<NICKNAME>rota-test</NICKNAME>", ["<DESC>", 195, 169, "</DESC>"], ["<BINVAL>", Photo, "</BINVAL>"]],
     Request = ["<iq xmlns='jabber:client' type='set' id='profile' from='", Bare, "' to='", Bare, "'><vCard xmlns='vcard-temp'>",
         lists:droplast(Fields), "<PHOTO><TYPE>image/png</TYPE>", lists:last(Fields), "</PHOTO></vCard></iq>"],
-    mod_vcard:vcard_iq_set(xmpp:decode_els(xmpp:decode(fxml_stream:parse_element(iolist_to_binary(Request))))),
-    Require(Ask(Other, "get", Bare, "<vCard xmlns='vcard-temp'/>", "another user's profile"), Fields, "a profile with a photo was not stored whole")
+    Store = fun() -> mod_vcard:vcard_iq_set(xmpp:decode_els(xmpp:decode(fxml_stream:parse_element(iolist_to_binary(Request))))) end,
+    Shows = fun(Peer) -> Contains(term_to_binary(rpc:call(Peer, mod_vcard, get_vcard, [User, Host], 1000)), Nonce) end,
+    %% This also makes the peers cache the old profile.
+    Peers = [Peer || Peer <- lists:sublist(mnesia:system_info(running_db_nodes) -- [node()], 3), Serves(Peer), not Shows(Peer)],
+    Store(),
+    Require(Ask(Other, "get", Bare, "<vCard xmlns='vcard-temp'/>", "another user's profile"), Fields, "a profile with a photo was not stored whole"),
+    %% A peer can cache the old row again before the new one has arrived, so only a repeated change proves a fault.
+    [Eventually(1000, fun() -> Shows(Peer) orelse begin Store(), false end end) orelse Fail("~s still shows the old profile", [Peer]) || Peer <- Peers]
 end,
 
 %% A phone loses its connection after it has acknowledged one of two messages, and resumes its session.
@@ -111,11 +127,10 @@ Resumption = fun(Mechanism, {Client, _}) ->
         Filler = xmpp:decode(fxml_stream:parse_element(iolist_to_binary(["<message xmlns='jabber:client' type='headline' from='", Bare, "' to='", Address, "'/>"]))),
         Setting(mod_stream_mgmt, max_ack_queue, 0) >= 1000 andalso lists:foreach(fun ejabberd_router:route/1, lists:duplicate(300, Filler)),
         [Send(Client, Message("headline", Address, Tag)) || Tag <- ["acknowledged", "pending"]],
-        Expect(Phone, [Body("pending")], "a message with stream management"),
-        %% Whatever else has arrived came before the two.
-        Handled = integer_to_list(length([Xml || {_, Xml} <- element(1, get(Phone)), re:run(Xml, "^<(message|presence|iq)") =/= nomatch])),
-        Send(Phone, ["<a ", Sm, " h='", Handled, "'/><iq type='result' id='counted' to='", Host, "'/><r ", Sm, "/>"]),
-        Require(Expect(Phone, ["<a ", Sm], "an acknowledgement"), ["h='1'"], "the server has miscounted what it received"),
+        Received = Exchange(Phone, "", "pending</body>.*</message>", "a message with stream management"),
+        Handled = integer_to_list(length(binary:matches(Received, [<<"<message">>, <<"<presence">>, <<"<iq">>])) - 1),
+        Acknowledgement = Exchange(Phone, ["<a ", Sm, " h='", Handled, "'/><iq type='result' id='counted' to='", Host, "'/><r ", Sm, "/>"], "<a [^>]*>", "an acknowledgement"),
+        Require(Acknowledgement, ["h='1'"], "the server has miscounted what it received"),
         Ids = [Id || Contains(Enabled, "resume='true'"), Id <- Capture(Enabled, " id='([^']*)")],
         Ids =:= [] orelse Transport:close(Socket),
         [{Id, Handled, Address} || Id <- Ids]
@@ -131,7 +146,7 @@ Resumption = fun(Mechanism, {Client, _}) ->
 end,
 
 %% An ordinary participant, who joins after the owner's first message.
-Participant = fun(Room, {Owner, _}, {Other, _}, Join) ->
+Participant = fun(Room, {Owner, _}, {Other, OtherAddress}, Join) ->
     Send(Owner, ["<message type='groupchat' to='", Room, "'><subject>", Nonce, "</subject></message>"]),
     Expect(Owner, ["<subject>", Nonce], "the room's new subject"),
     Join(Other, "c"),
@@ -140,6 +155,7 @@ Participant = fun(Room, {Owner, _}, {Other, _}, Join) ->
     Setting(mod_muc, history_size, 0) > 0 andalso Expect(Other, [Body("room"), "<delay"], "the room's history"),
     Send(Other, Message("groupchat", Room, "participant")),
     [Expect(Session, [Body("participant"), ["/c", Nonce]], "a participant's message") || Session <- [Owner, Other]],
+    Burst("groupchat", OtherAddress, Room, Owner, "a series of messages in a room"),
     Send(Other, Message("chat", [Room, "/a", Nonce], "private")),
     Expect(Owner, [Body("private")], "a private message in a room"),
     Send(Other, ["<message type='groupchat' to='", Room, "'>", Typing, "</message>"]),
