@@ -205,7 +205,9 @@ Setting = fun(Module, Key, Default) -> try gen_mod:get_module_opt(Host, Module, 
 Allows = fun(Rule) -> acl:match_rule(Host, Rule, Me) =:= allow end,
 Contains = fun(Xml, Part) -> binary:match(Xml, iolist_to_binary(Part)) =/= nomatch end,
 
-Body = fun(Tag) -> ["<body>smoke test ", 195, 169, " ", Nonce, " ", Tag, "</body>"] end,
+%% Latin, Cyrillic and Chinese letters. An emoji would not fit into MySQL's older character set.
+Letters = unicode:characters_to_binary([16#E9, 16#416, 16#4E2D]),
+Body = fun(Tag) -> ["<body>smoke test ", Letters, " ", Nonce, " ", Tag, "</body>"] end,
 Message = fun(Type, To, Tag) ->
     ["<message xmlns='jabber:client' type='", Type, "' id='", Tag, "' to='", To, "'>", Body(Tag),
         case Type of "headline" -> "<no-store xmlns='urn:xmpp:hints'/>"; "chat" when not Own -> "<no-permanent-store xmlns='urn:xmpp:hints'/>"; _ -> "" end,

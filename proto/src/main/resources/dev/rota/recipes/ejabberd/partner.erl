@@ -16,9 +16,9 @@ RosterQuery = fun(Client, Type, Content, What) -> Ask(Client, Type, "", ["<query
 
 Typing = "<composing xmlns='http://jabber.org/protocol/chatstates'/>",
 
-%% Many messages in a row must all arrive, and in order. They are routed past the session's traffic shaper.
+%% Many messages in a row, the last of them long, must all arrive, and in order. They are routed past the session's traffic shaper.
 Burst = fun(Type, From, To, Client, What) ->
-    Texts = [["<body>", integer_to_list(Number), " ", Nonce, "</body>"] || Number <- lists:seq(1, 30)],
+    Texts = [["<body>", integer_to_list(Number), binary:copy(Letters, case Number of 30 -> 1000; _ -> 1 end), " ", Nonce, "</body>"] || Number <- lists:seq(1, 30)],
     [ejabberd_router:route(xmpp:decode(fxml_stream:parse_element(iolist_to_binary(["<message xmlns='jabber:client' type='", Type, "' from='", From,
         "' to='", To, "'>", Text, "<no-permanent-store xmlns='urn:xmpp:hints'/></message>"])))) || Text <- Texts],
     [Require(Expect(Client, [[" ", Nonce, "</body>"]], What), [Text], "messages were lost or overtaken") || Text <- Texts]
@@ -37,13 +37,13 @@ Contacts = fun({Client, _} = Mine, {Other, OtherAddress} = Theirs) ->
     Lacks(RosterQuery(Client, "get", "", "its roster"), [Entry]) andalso begin
         Subscribe(Mine, Bare, Theirs, PartnerBare),
         Subscribe(Theirs, PartnerBare, Mine, Bare),
-        Renamed = ["<item ", Entry, " name='", Nonce, "'><group>rota-test-a</group><group>rota-test-b</group></item>"],
+        Renamed = ["<item ", Entry, " name='", Letters, Nonce, "'><group>rota-test-a</group><group>rota-test-b</group></item>"],
         RosterQuery(Client, "set", Renamed, "a contact renamed"),
-        Require(RosterQuery(Client, "get", "", "its roster"), [Entry, Nonce, "subscription='both'", "rota-test-a", "rota-test-b"],
+        Require(RosterQuery(Client, "get", "", "its roster"), [Entry, [Letters, Nonce], "subscription='both'", "rota-test-a", "rota-test-b"],
             "a renamed contact has lost its subscription, its name or a group")
     end,
-    Send(Other, ["<presence><show>away</show><status>away ", Nonce, "</status><priority>1</priority></presence>"]),
-    Expect(Client, ["<presence", Attribute("from", OtherAddress), "<show>away", ["away ", Nonce]], "a contact's status"),
+    Send(Other, ["<presence><show>away</show><status>", Letters, Nonce, "</status><priority>1</priority></presence>"]),
+    Expect(Client, ["<presence", Attribute("from", OtherAddress), "<show>away", [Letters, Nonce]], "a contact's status"),
     On(mod_last) andalso Ask(Client, "get", PartnerBare, "<query xmlns='jabber:iq:last'/>", "a contact's last activity"),
     Send(Other, "<presence type='unavailable'/>"),
     Expect(Client, ["<presence", "type='unavailable'", Attribute("from", OtherAddress)], "notice that a contact has left"),
@@ -104,7 +104,7 @@ end,
 %% The request is handed to the module directly: mod_avatar would add a PEP node, which changes how the cluster can be upgraded.
 Profile = fun({Other, _}) ->
     Photo = base64:encode(<<137, "PNG", 13, 10, 26, 10, (binary:copy(Nonce, 1000))/binary>>),
-    Fields = [["<FN>", Nonce, "</FN>"], "<NICKNAME>rota-test</NICKNAME>", ["<DESC>", 195, 169, "</DESC>"], ["<BINVAL>", Photo, "</BINVAL>"]],
+    Fields = [["<FN>", Letters, Nonce, "</FN>"], ["<NICKNAME>", Letters, "</NICKNAME>"], ["<DESC>", Letters, "</DESC>"], ["<BINVAL>", Photo, "</BINVAL>"]],
     Request = ["<iq xmlns='jabber:client' type='set' id='profile' from='", Bare, "' to='", Bare, "'><vCard xmlns='vcard-temp'>",
         lists:droplast(Fields), "<PHOTO><TYPE>image/png</TYPE>", lists:last(Fields), "</PHOTO></vCard></iq>"],
     Store = fun() -> mod_vcard:vcard_iq_set(xmpp:decode_els(xmpp:decode(fxml_stream:parse_element(iolist_to_binary(Request))))) end,
@@ -147,10 +147,10 @@ end,
 
 %% An ordinary participant, who joins after the owner's first message.
 Participant = fun(Room, {Owner, _}, {Other, OtherAddress}, Join) ->
-    Send(Owner, ["<message type='groupchat' to='", Room, "'><subject>", Nonce, "</subject></message>"]),
+    Send(Owner, ["<message type='groupchat' to='", Room, "'><subject>", Nonce, Letters, "</subject></message>"]),
     Expect(Owner, ["<subject>", Nonce], "the room's new subject"),
     Join(Other, "c"),
-    Expect(Other, [["<subject>", Nonce]], "the room's subject"),
+    Expect(Other, [["<subject>", Nonce, Letters]], "the room's subject"),
     Expect(Owner, ["<presence", ["/c", Nonce]], "notice that a user has joined"),
     Setting(mod_muc, history_size, 0) > 0 andalso Expect(Other, [Body("room"), "<delay"], "the room's history"),
     Send(Other, Message("groupchat", Room, "participant")),
