@@ -58,6 +58,8 @@ Chat = fun({Client, Address} = Mine, {Other, OtherAddress} = Theirs) ->
     Require(Expect(Client, [Body("bare")], "another user's message"), [Unknown, Attribute("from", OtherAddress), "id='bare'"], "a message was changed on its way"),
     Send(Client, Message("chat", OtherAddress, "reply")),
     Expect(Other, [Body("reply")], "a reply"),
+    Send(Client, Message("chat", [PartnerBare, "/gone"], "rerouted")),
+    Expect(Other, [Body("rerouted")], "a reply to an earlier session"),
     Send(Client, ["<message type='chat' to='", OtherAddress, "'><received xmlns='urn:xmpp:receipts' id='bare'/></message>"]),
     Expect(Other, ["<received", "urn:xmpp:receipts"], "a delivery receipt"),
     Send(Other, ["<iq type='get' id='call' to='", Address, "'>", Unknown, "</iq>"]),
