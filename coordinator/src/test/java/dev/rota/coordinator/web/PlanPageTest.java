@@ -29,7 +29,7 @@ class PlanPageTest {
     private static final Set<String> NOT_SHOWN = Set.of("""
             artifact_sha256 strategy reasons.code reasons.decided reasons.sentence reasons.cited.file reasons.cited.first_line
             reasons.cited.kind reasons.cited.last_line reasons.cited.quote
-            dry_run from_defaults review_required basis.value scope.exclude scope.nodes
+            dropped_fixes.module dropped_fixes.node dry_run from_defaults review_required basis.value scope.exclude scope.nodes
             batches.metric_gates batches.observe_ms batches.watches hops.batches hops.first_batch hops.rehearsable images.node
             binding.forecast.cluster binding.forecast.plan_id binding.forecast.rollout oversight.already_broken.code oversight.already_broken.node
             hops.reasons.cited.kind hops.undo.cited.kind manual.cited.kind manual.cited.quote manual.only.key manual.only.value sql.cited.kind sql.cited.quote
