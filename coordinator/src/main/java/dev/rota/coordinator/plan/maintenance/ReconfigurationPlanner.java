@@ -184,6 +184,12 @@ public final class ReconfigurationPlanner {
                 : result;
     }
 
+    /** An agent reports its last good copy only while edits are pending. */
+    private boolean restorable(ObservedConfiguration c) {
+        return c.restorable()
+                || past.filter(undone -> undone.rollout().equals(c.undoable())).isPresent();
+    }
+
     private List<String> laterEdits() {
         List<String> nodes = past.stream()
                 .flatMap(undone -> undone.accepted().stream())
@@ -208,10 +214,10 @@ public final class ReconfigurationPlanner {
                         RefusalCode.RECIPE_UNFIT,
                         "the recipe names no configuration files for the installation on " + node + "; 'rota restart "
                                 + in.cluster().name() + "' activates edits without checking them"));
-            } else if (choice.lastGood() && !c.changes().isEmpty() && !c.restorable()) {
+            } else if (choice.lastGood() && !c.changes().isEmpty() && !restorable(c)) {
                 return Optional.of(new Refused(
                         RefusalCode.NO_LAST_GOOD, node + " has no copy from before the change of " + c.summary()));
-            } else if (!c.error().isEmpty() && c.problems().isEmpty() && !(choice.lastGood() && c.restorable())) {
+            } else if (!c.error().isEmpty() && c.problems().isEmpty() && !(choice.lastGood() && restorable(c))) {
                 return Optional.of(new Refused(
                         RefusalCode.QUERY_FAILED,
                         "the configuration of " + node + " could not be checked: " + c.error()));
@@ -256,7 +262,7 @@ public final class ReconfigurationPlanner {
                 : hop.reasons();
         List<String> without = change.nodes().keySet().stream()
                 .filter(node -> Optional.ofNullable(seen.get(node))
-                        .filter(c -> c.activation().isPresent() && !c.restorable())
+                        .filter(c -> c.activation().isPresent() && !restorable(c))
                         .isPresent())
                 .toList();
         RollbackNote note = new RollbackNote(

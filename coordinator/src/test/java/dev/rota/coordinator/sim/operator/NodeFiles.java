@@ -84,7 +84,7 @@ final class NodeFiles {
         if (disk.quality() == Quality.INVALID) {
             b.addProblems("syntax error");
         }
-        if (goodByRelease.containsKey(server.installed)) {
+        if (changed() && goodByRelease.containsKey(server.installed)) {
             b.getLastGoodBuilder().setSeconds(1);
         }
         return b.putFiles(PATH, disk.toString())
