@@ -201,12 +201,9 @@ public final class PolicyPlans {
                         ReleasePolicy.AUTHOR)
                 .thenCompose(choice -> announce(cluster, policy, known).thenApply(done -> choice))
                 .thenComposeAsync(choice -> Futures.unchecked(() -> act(cluster, policy, choice)), loop)
-                .handleAsync(
-                        (done, failure) -> failure == null
-                                ? CompletableFuture.completedFuture(true)
-                                : failed(cluster, inputs, failure),
-                        loop)
-                .thenCompose(reported -> reported);
+                .thenApply(done -> true)
+                .exceptionallyComposeAsync(
+                        failure -> failed(cluster, inputs, failure).thenApply(reported -> false), loop);
     }
 
     private PlanRequest request(Inventory.Cluster cluster, ReleasePolicy policy, Version to) {
