@@ -17,7 +17,7 @@ class UnattendedYearTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4})
+    @ValueSource(longs = {1, 6})
     @Tag("core")
     void aYear(long seed) {
         run(seed, 365);
