@@ -1,6 +1,7 @@
 package dev.rota.coordinator.explain;
 
 import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.text.Text;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.calendar.Freeze;
@@ -12,9 +13,11 @@ import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
+import dev.rota.coordinator.rollout.turn.CanaryWatch;
 import dev.rota.coordinator.rollout.turn.ClientAccess;
 import dev.rota.coordinator.rollout.turn.TestsAfterUndo;
 import dev.rota.coordinator.rollout.turn.TurnGates;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +82,10 @@ public final class RolloutDescriptions {
     public static String done(RolloutState was, RolloutState r, String node) {
         if (r.rollbacks().containsKey(node)) {
             return node + " was rolled back and is serving with " + HoldAnswers.before(was, node);
+        }
+        Duration watch = CanaryWatch.ofSmokeGate(was, node);
+        if (!watch.isZero() && was.plan().monitoringPolicy().runsSmokeTests()) {
+            return node + " has loaded the modules, and is now watched for " + Text.duration(watch);
         }
         PlannedHop hop = was.hop();
         long turns = was.plan().batchesOf(hop).stream()

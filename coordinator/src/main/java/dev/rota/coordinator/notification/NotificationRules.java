@@ -376,7 +376,8 @@ public final class NotificationRules {
             String sentence = b.sentence() + "; " + RolloutDescriptions.does(r.plan()) + " misses this opening";
             missed(r, b.code(), sentence, b.next());
         } else if (waited ? !same && !NO_NEWS.contains(b.code()) : !b.code().equals(CalendarAdmission.CLOCK_SKEW)) {
-            String sentence = b.sentence() + "; " + RolloutDescriptions.does(r.plan()) + " is waiting for the calendar"
+            String sentence = b.sentence() + "; " + RolloutDescriptions.does(r.plan()) + " is waiting for "
+                    + (b.code().equals(CalendarAdmission.BUSY) ? "its turn" : "the calendar")
                     + RolloutDescriptions.next(b.next());
             about(r, NotificationKind.WAITING, b.code(), "", sentence, why(r));
         }

@@ -156,8 +156,8 @@ Requests = [
     {mod_private, "get", "", "<query xmlns='jabber:iq:private'><storage xmlns='storage:bookmarks'/></query>"},
     {mod_vcard, "get", "", "<vCard xmlns='vcard-temp'/>"}],
 
-%% A slow traffic shaper must not use up the time limit.
-InTime = fun() -> erlang:monotonic_time(millisecond) - Began < 4000 end,
+%% A slow traffic shaper would use up the time limit.
+{_, Delay} = ejabberd_shaper:update(ejabberd_shaper:new(ejabberd_shaper:match(Host, maps:get(shaper, Options, none), Me)), 8000),
 HasPartner = Own andalso ejabberd_auth:check_password(Partner, <<>>, Host, Secret) =:= true
     andalso not (On(mod_block_strangers) andalso not Setting(mod_block_strangers, allow_local_users, true)),
 WithPartner = fun(Mechanism, Mine, Second, {Other, OtherAddress} = Theirs) ->
@@ -170,7 +170,7 @@ WithPartner = fun(Mechanism, Mine, Second, {Other, OtherAddress} = Theirs) ->
         {"carbons", On(mod_carboncopy) andalso Second =/= Mine, fun() -> Carbons(Mine, Second, Theirs) end},
         {"profile", On(mod_vcard) andalso lists:member(Setting(mod_vcard, db_type, none), [mnesia, sql]), fun() -> Profile(Theirs) end},
         {"blocking", On(mod_blocking), fun() -> Blocking(Mine, Theirs) end},
-        {"resumption", On(mod_stream_mgmt) andalso Second =/= Mine, fun() -> Resumption(Mechanism, Mine) end}], InTime()]
+        {"resumption", On(mod_stream_mgmt) andalso Second =/= Mine, fun() -> Resumption(Mechanism, Mine) end}]]
 end,
 %% With a second session, or the same one if the account may have only one.
 Together = fun(Mechanism, {Client, _} = Mine, {Other, OtherAddress} = Second, WasOffline) ->
@@ -182,7 +182,7 @@ Together = fun(Mechanism, {Client, _} = Mine, {Other, OtherAddress} = Second, Wa
     end),
     Item("chat", fun() -> Send(Client, Message("chat", OtherAddress, "chat")), Expect(Other, [Body("chat")], "a chat message") end),
     InRoom = fun(Guest) -> MayCreateRoom() andalso Item("room", fun() -> Room(Mine, Other, Guest) end) end,
-    case HasPartner andalso InTime() of
+    case HasPartner andalso Delay < 2000 of
         true -> InSession(Partner, Mechanism, fun(Guest, Address) -> WithPartner(Mechanism, Mine, Second, {Guest, Address}), InRoom({Guest, Address}) end);
         false -> InRoom(none)
     end

@@ -246,7 +246,10 @@ final class PlanStaleness {
                         .findFirst())
                 .or(() -> config.recipes()
                         .find(plan.product())
-                        .flatMap(recipe -> AvailabilityPlanner.absentMayServe(plan, recipe, view)));
+                        .flatMap(recipe -> AvailabilityPlanner.absentMayServe(plan, recipe, view)))
+                .or(() -> Optional.of(DroppedFixes.since(plan, view))
+                        .filter(fixes -> !fixes.isEmpty())
+                        .map(fixes -> "it would drop hot fixes that it does not name: " + fixes.text()));
     }
 
     /** Describes a difference between the plan and a survey, which also has the nodes' facts and modules and names the master. */
@@ -262,9 +265,6 @@ final class PlanStaleness {
                                 .flatMap(o -> r.editedAgain(o).stream()))
                         .findFirst())
                 .or(() -> deletedBackup(plan, survey.report().nodes()))
-                .or(() -> Optional.of(DroppedFixes.since(plan, survey.report().nodes()))
-                        .filter(fixes -> !fixes.isEmpty())
-                        .map(fixes -> "it would drop hot fixes that it does not name: " + fixes.text()))
                 .or(() -> changed(plan, new PlannedMounts(plan, survey.report().nodes()).basis()))
                 .or(() -> DataInventory.uncoveredSince(plan, survey.report().nodes())
                         .map(place -> "a backup no longer covers all data: " + place.described()))

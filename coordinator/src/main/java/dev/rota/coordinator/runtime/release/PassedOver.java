@@ -54,12 +54,15 @@ public record PassedOver(String subject, String code, String cause, boolean ever
     static Optional<PassedOver> of(String subject, Plan plan, List<PlanRequirement> requirements) {
         List<PassedOver> all = new ArrayList<>();
         droppedFixes(subject, plan).ifPresent(all::add);
-        OPERATORS_PART.stream()
+        List<PlanRequirement> unmet = OPERATORS_PART.stream()
                 .flatMap(kind -> requirements.stream().filter(r -> r.kind() == kind))
                 .filter(r -> r.state() == PlanRequirement.State.UNMET)
-                .map(r -> new PassedOver(subject, r.code(), r.sentence(), !among(OF_ONE_RELEASE, r.code())))
-                .findFirst()
-                .ifPresent(all::add);
+                .toList();
+        // The later ones may name a plan, which is stored only when nothing else is left to do.
+        unmet.stream()
+                .filter(r -> r.equals(unmet.get(0)) || r.kind() == PlanRequirement.Kind.REVIEW)
+                .forEach(r ->
+                        all.add(new PassedOver(subject, r.code(), r.sentence(), !among(OF_ONE_RELEASE, r.code()))));
         int manual = plan.evidence().manual().size();
         if (manual > 0) {
             String steps = manual == 1 ? "a manual step" : manual + " manual steps";

@@ -323,7 +323,10 @@ public final class PlanViews {
         PlannedHop hop = p.hopOf(after ? m.beforeBatch() - 1 : m.beforeBatch());
         var b = dev.rota.wire.operator.v1.ManualStep.newBuilder()
                 .setId(m.id())
-                .setWhen(after || upgraded(p, hop, m) ? "after" : stopped(p, hop, m) ? "stopped" : beforeOrBetween(p))
+                .setWhen(
+                        after || upgraded(p, hop, m)
+                                ? "after"
+                                : stopped(p, hop, m) ? "stopped" : beforeOrBetween(p, m.beforeBatch()))
                 .setRelease(hop.to().text())
                 .setTitle(m.title())
                 .addAllLines(m.lines())
@@ -389,9 +392,10 @@ public final class PlanViews {
         return byPhase;
     }
 
-    /** A reload's only manual step is the question after its first turn. */
-    private static String beforeOrBetween(Plan p) {
-        return p.operation().kind() == OperationKind.RELOAD ? "after-first" : "before-start";
+    /** In a reload, the question about logins follows the first turn. */
+    private static String beforeOrBetween(Plan p, int beforeBatch) {
+        boolean afterTurn = p.batches().subList(0, beforeBatch).stream().anyMatch(batch -> batch.has(Phase.VERIFY));
+        return p.operation().kind() == OperationKind.RELOAD && afterTurn ? "after-first" : "before-start";
     }
 
     /** The adviser continues a partial rollback with further plans, so the warning about the other nodes is not part of the plan. */
