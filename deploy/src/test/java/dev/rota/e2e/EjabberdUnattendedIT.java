@@ -30,7 +30,7 @@ class EjabberdUnattendedIT {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
 
     /** Enough for a restart with the default watch of each node. Openings that touch would be merged. */
-    private static final Duration OPENING = Duration.ofMinutes(7);
+    private static final Duration OPENING = Duration.ofMinutes(6);
 
     private static final Duration GAP = Duration.ofSeconds(10);
 
@@ -75,6 +75,8 @@ class EjabberdUnattendedIT {
         }
         await().atMost(Scene.LONG)
                 .until(() -> hosts.run("c1", "rota doctor").output().contains("No problems found"));
+        // It needs no review, so the first run would install it and use two openings.
+        hosts.sh("c1", "rota releases check; rota releases withdraw ejabberd 23.04 --reason 'only restarts fit'");
     }
 
     private static void schedule(SystemdHosts hosts) throws IOException, InterruptedException {
@@ -82,7 +84,7 @@ class EjabberdUnattendedIT {
                 .split("```yaml\n", -1)[1]
                 .split("```", -1)[0];
         Files.writeString(hosts.shared().resolve("sunday.yaml"), script);
-        LocalDateTime first = LocalDateTime.now(ZoneOffset.UTC).plusSeconds(45).truncatedTo(ChronoUnit.SECONDS);
+        LocalDateTime first = LocalDateTime.now(ZoneOffset.UTC).plusSeconds(20).truncatedTo(ChronoUnit.SECONDS);
         Duration period = OPENING.plus(GAP);
         hosts.sh(
                 "c1",
