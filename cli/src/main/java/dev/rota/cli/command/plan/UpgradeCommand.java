@@ -91,8 +91,7 @@ public final class UpgradeCommand extends RemoteCommand {
     boolean yes;
 
     @ArgGroup
-    @Nullable
-    ArtifactOptions source;
+    @Nullable ArtifactOptions source;
 
     @Mixin
     UploadOptions upload = new UploadOptions();

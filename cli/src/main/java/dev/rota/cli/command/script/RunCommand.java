@@ -55,8 +55,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class RunCommand extends RemoteCommand {
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "The script. If omitted, list the runs.")
-    @Nullable
-    Path file;
+    @Nullable Path file;
 
     @Option(
             names = "--check",
