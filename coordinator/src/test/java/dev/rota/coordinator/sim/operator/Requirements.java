@@ -118,6 +118,7 @@ final class Requirements {
                 !inForce(FREEZE)
                         || kind == OperationKind.ROLLBACK
                         || kind == OperationKind.RESTORE
+                        || plan.rollbackOf().isPresent()
                         || plan.returnsToLastGood(),
                 "during a freeze");
         require(plan.options().binding().isEmpty() || schedule.nowMs() >= windowOpensMs, "outside its window");
