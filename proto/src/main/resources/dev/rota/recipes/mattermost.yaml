@@ -159,6 +159,8 @@ test_account:
   test: login of the test account
   create: {run: [sh, "${script.account}", create, "${state.dir}"]}
   remove: {run: [sh, "${script.account}", remove, "${state.dir}"]}
+  # Mattermost records every login, and deletes those records only with the account.
+  renew: 30d
 # A plugin's id, the function that failed a request, or else the constant start of the message. The other parts name users and files.
 # Clients cause the statuses 4xx and 501, failed WebSocket and TLS handshakes, and the errors of requests that they abandon.
 error_log:

@@ -301,7 +301,12 @@ final class ObservationRun {
             return;
         }
         if (productAnswers()) {
-            new TestAccount(contexts::observation).renewAfterRestore();
+            TestAccount account = new TestAccount(contexts::observation);
+            // Only the tests between rollouts come without a census.
+            if (!request.getCensus()) {
+                account.expire();
+            }
+            account.renew();
         }
         // A new context has the renewed account's password.
         SmokeRun smoke = SmokeRun.of(contexts.observation(), pool, productAnswers());

@@ -121,7 +121,7 @@ public final class MonitoringReader {
     }
 
     private TestAccountCommands testAccount(YamlMap map, List<SmokeTest> smoke) {
-        map.allowOnly("test", "when", "create", "remove");
+        map.allowOnly("test", "when", "create", "remove", "renew");
         YamlNode test = map.require("test");
         String title = test.word();
         if (!title.isEmpty() && smoke.stream().noneMatch(one -> one.name().equals(title))) {
@@ -132,7 +132,8 @@ public final class MonitoringReader {
                 title,
                 requests.command(map.require("create")),
                 requests.command(map.require("remove")),
-                map.get("when").map(templates::matches).orElse(Map.of()));
+                map.get("when").map(templates::matches).orElse(Map.of()),
+                map.get("renew").map(age -> age.duration(Duration.ofDays(1), Duration.ofDays(365))));
     }
 
     private ErrorPattern errorLog(YamlMap map) {

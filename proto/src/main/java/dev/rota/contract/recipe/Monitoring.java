@@ -55,8 +55,9 @@ public record Monitoring(
      * @param test the title of the smoke test that logs in
      * @param create prints the parameters that turn that test on
      * @param when the parameters of the nodes on which users log in
+     * @param renew the age at which the account is created again
      */
-    public record TestAccountCommands(String test, Work.Run create, Work.Run remove, Map<String, String> when)
+    public record TestAccountCommands(String test, Work.Run create, Work.Run remove, Map<String, String> when, Optional<Duration> renew)
             implements Conditional {}
 
     /** The product's log, and the pattern of an error in it. The pattern's groups describe the error. */

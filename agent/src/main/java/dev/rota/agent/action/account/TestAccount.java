@@ -1,4 +1,5 @@
 package dev.rota.agent.action.account;
+import java.time.Instant;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
@@ -160,8 +161,26 @@ public final class TestAccount {
         }
     }
 
-    /** Creates the account again if a restore has removed it. After a failure, the next call tries again. */
-    public void renewAfterRestore() throws InterruptedException {
+    /** Has the next smoke test create the account again if it has reached the recipe's age. Call it only between rollouts. */
+    public void expire() {
+        StepContext context = contexts.get();
+        Path stored = context.places().testAccount();
+        Optional<Instant> oldest = context.recipe()
+                .monitoring()
+                .testAccount()
+                .flatMap(TestAccountCommands::renew)
+                .map(context.clock().instant()::minus);
+        try {
+            if (oldest.isPresent() && Files.exists(stored) && Files.getLastModifiedTime(stored).toInstant().isBefore(oldest.get())) {
+                mayBeLost(context.places());
+            }
+        } catch (IOException e) {
+            LOG.warn("cannot renew the test account: {}", e.getMessage());
+        }
+    }
+
+    /** Creates the account again if it has expired, or a restore has removed it. After a failure, the next call tries again. */
+    public void renew() throws InterruptedException {
         DataLayout places = contexts.get().places();
         try {
             Optional<StoredAccount> lost =
@@ -170,7 +189,7 @@ public final class TestAccount {
                 provide(lost.get().name(), lost.get().password());
             }
         } catch (ActionFailure | IOException e) {
-            LOG.warn("cannot create the test account again after a restore: {}", e.getMessage());
+            LOG.warn("cannot create the test account again: {}", e.getMessage());
         }
     }
 

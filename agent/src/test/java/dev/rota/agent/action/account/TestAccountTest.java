@@ -1,4 +1,5 @@
 package dev.rota.agent.action.account;
+import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -42,6 +43,7 @@ class TestAccountTest {
             env: {SECRET: "${password}"}
         test_account:
           test: login
+          renew: 30d
           create:
             run: [sh, -c, 'echo "$ROTA_ACCOUNT_PASSWORD" >"$0/$ROTA_ACCOUNT"; echo "account=$ROTA_ACCOUNT"; echo "password=$ROTA_ACCOUNT_PASSWORD"; echo other=x', "${root}"]
           remove: {run: [sh, -c, '! rm "$0/$ROTA_ACCOUNT" || echo removed', "${root}"]}
@@ -116,12 +118,12 @@ class TestAccountTest {
 
         Files.setLastModifiedTime(archive, FileTime.from(Instant.now().plusSeconds(60)));
         TestAccount.beforeRestore(contexts.places(), backup);
-        account.renewAfterRestore();
+        account.renew();
         assertThat(accounts.resolve("mine")).doesNotExist();
 
         Files.setLastModifiedTime(archive, FileTime.from(Instant.now().minusSeconds(60)));
         TestAccount.beforeRestore(contexts.places(), backup);
-        account.renewAfterRestore();
+        account.renew();
         assertThat(accounts.resolve("mine")).exists();
         assertThat(contexts.places().lostTestAccount()).doesNotExist();
     }
@@ -133,7 +135,21 @@ class TestAccountTest {
         account.removeUntilNeeded("mine");
         assertThat(accounts.resolve("mine")).doesNotExist();
 
-        account.renewAfterRestore();
+        account.renew();
+        assertThat(accounts.resolve("mine")).exists();
+    }
+
+    @Test
+    void onlyAnOldAccountIsRenewed() throws ActionFailure, IOException, InterruptedException {
+        account.create("mine");
+        Files.delete(accounts.resolve("mine"));
+        account.expire();
+        account.renew();
+        assertThat(accounts.resolve("mine")).doesNotExist();
+
+        Files.setLastModifiedTime(contexts.places().testAccount(), FileTime.from(Instant.now().minus(Duration.ofDays(31))));
+        account.expire();
+        account.renew();
         assertThat(accounts.resolve("mine")).exists();
     }
 
