@@ -91,7 +91,7 @@ class FreshHostsIT {
     }
 
     private static void waysOut(SystemdHosts hosts) throws IOException, InterruptedException {
-        assertThat(hosts.run("c1", readme("rota recover")).exit()).isZero();
+        hosts.sh("c1", readme("rota recover"));
         Processes.Outcome rollback =
                 hosts.run("c1", "echo y | NO_COLOR=1 script -qec \"$1\" /dev/null", readme("rota rollback"));
         assertThat(rollback.exit()).as(rollback.output()).isEqualTo(Scene.REFUSED);

@@ -49,9 +49,11 @@ final class CalendarWaitExplanation {
                             + " to roll back");
         }
         s.admission().until().ifPresent(end -> lines.add("turns may start until " + end));
-        lines.add(b.next()
-                .map(t -> "the rollout resumes automatically at " + t)
-                .orElse("the rollout resumes automatically when this clears"));
+        if (!b.code().equals(CalendarAdmission.STALE_PLAN)) {
+            lines.add(b.next()
+                    .map(t -> "the rollout resumes automatically at " + t)
+                    .orElse("the rollout resumes automatically when this clears"));
+        }
         return lines;
     }
 

@@ -34,9 +34,12 @@ public final class RolloutDescriptions {
         return switch (p.operation().kind()) {
             case FINALIZE -> "the finalization of " + p.to() + " on " + p.cluster();
             case REPAIR -> "the repair of " + p.cluster();
-            case RELOAD -> "the module reload of " + p.cluster();
+            case RELOAD ->
+                p.rollbackOf().map(id -> "the undo of " + id + " in ").orElse("the module reload of ") + p.cluster();
             case PATCH -> "the operating system update of " + p.cluster();
-            case RECONFIGURE -> "the reconfiguration of " + p.cluster();
+            case RECONFIGURE ->
+                (p.returnsToLastGood() ? "the return to the last good configuration of " : "the reconfiguration of ")
+                        + p.cluster();
             case BACKUP -> "the backup of " + p.cluster();
             case RESTART -> "the restart of " + p.cluster();
             case RESTORE ->
