@@ -90,7 +90,7 @@ class ChecksConfigTest {
                         ":8:48: '99' is not a valid HTTP status: expected a code such as 200, or a range such as 200..299",
                         ":8:52: '300..200' is not a valid HTTP status",
                         "'(' is not a valid regular expression: Unclosed group",
-                        "expected a duration (a whole number with ms, s, m or h) from 200ms to 10m",
+                        "expected a duration (a whole number with ms, s, m, h or d) from 200ms to 10m",
                         "unknown key 'evry'; did you mean 'every'?",
                         ":10:9: a blocker needs exactly one of http, tcp, run",
                         "blocker 'alerts' is listed twice",

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Durations and sizes as they are written in files: a whole number and a unit, such as {@code 30s} or {@code 500MB}. */
 public final class Units {
     private static final Pattern DURATION =
-            Pattern.compile("(?:(\\d{1,9})h)?(?:(\\d{1,9})m(?!s))?(?:(\\d{1,9})s)?(?:(\\d{1,9})ms)?");
+            Pattern.compile("(?:(\\d{1,6})d)?(?:(\\d{1,9})h)?(?:(\\d{1,9})m(?!s))?(?:(\\d{1,9})s)?(?:(\\d{1,9})ms)?");
     private static final Pattern SIZE = Pattern.compile("(\\d{1,9})(B|KB|MB|GB)");
     private static final long KILO = 1024;
 
@@ -21,10 +21,11 @@ public final class Units {
         if (text.isEmpty() || !m.matches()) {
             return Optional.empty();
         }
-        return Optional.of(Duration.ofHours(number(m.group(1)))
-                .plusMinutes(number(m.group(2)))
-                .plusSeconds(number(m.group(3)))
-                .plusMillis(number(m.group(4))));
+        return Optional.of(Duration.ofDays(number(m.group(1)))
+                .plusHours(number(m.group(2)))
+                .plusMinutes(number(m.group(3)))
+                .plusSeconds(number(m.group(4)))
+                .plusMillis(number(m.group(5))));
     }
 
     private static long number(@Nullable String digits) {

@@ -135,7 +135,7 @@ public final class YamlNode {
     public Duration duration(Duration min, Duration max) {
         return text().flatMap(Units::duration)
                 .filter(d -> d.compareTo(min) >= 0 && d.compareTo(max) <= 0)
-                .or(() -> expected("a duration (a whole number with ms, s, m or h) from " + Units.format(min) + " to "
+                .or(() -> expected("a duration (a whole number with ms, s, m, h or d) from " + Units.format(min) + " to "
                         + Units.format(max)))
                 .orElse(min);
     }

@@ -136,7 +136,7 @@ class YamlDocumentTest {
         assertThat(problemsOf(
                         "n: " + text, map -> map.require("n").duration(Duration.ofMillis(10), Duration.ofHours(1))))
                 .containsExactly(
-                        "f.yaml:1:4: expected a duration (a whole number with ms, s, m or h) from 10ms to 1h, found '"
+                        "f.yaml:1:4: expected a duration (a whole number with ms, s, m, h or d) from 10ms to 1h, found '"
                                 + text + "'");
     }
 
