@@ -198,7 +198,15 @@ refuse_namesake() {
 program() {
   body=$1
   shift
-  bindings "$@" | sed '$s/\.$/ end)./' "$ROTA_PRELUDE_ERL" - ${preamble:+"$preamble"} ${parts:+"$parts"} "$body"
+  if [ -z "${parts:-}" ]; then expressions "$@"; else expressions "$@" | with_variables_in_map; fi
+}
+
+expressions() { bindings "$@" | sed '$s/\.$/ end)./' "$ROTA_PRELUDE_ERL" - ${preamble:+"$preamble"} ${parts:+"$parts"} "$body"; }
+
+# Erlang's interpreter keeps variables in a list, which doubles the cost of a long program. Newer releases also take a map.
+with_variables_in_map() {
+  printf '{ok, Tokens, _} = erl_scan:string(base64:decode_to_string("%s")), {ok, Program} = erl_parse:parse_exprs(Tokens),
+    erl_eval:exprs(Program, try erl_eval:add_binding(any, any, #{}) catch _:_ -> [] end).\n' "$(base64 -w 0)"
 }
 
 bindings() {
