@@ -25,7 +25,7 @@ repackage() (
 drivers=(erlang-p1-pgsql erlang-p1-mysql erlang-p1-sqlite3)
 use_debian bookworm bookworm-backports
 mirror bookworm ejabberd "${drivers[@]}" haproxy postgresql mariadb-server sqlite3 makeself bubblewrap
-apt-get -y --no-install-recommends install ejabberd
+apt-get -y --no-install-recommends install ejabberd curl restic
 apt-get clean
 systemctl disable ejabberd
 mirror bookworm-backports ejabberd

@@ -97,6 +97,8 @@ class ArchitectureTest {
                     "..agent.action..",
                     "..agent.job..",
                     "..agent.copy..",
+                    "..agent.host..",
+                    "..agent.wiring..",
                     "..agent.store..",
                     "..agent.config..",
                     "..agent.app..")))

@@ -271,7 +271,7 @@ class ArchitectureTest {
 
     /**
      * The coordinator runs commands of its own configuration, to ask whether the next node may go, and for nothing else: none that came
-     * over the wire, none of a recipe. Only {@code init --local}, which serves nothing, also runs the agent's program.
+     * over the wire, none of a recipe. It also runs Rota's own programs, to set a host up and to copy its backup.
      */
     @ArchTest
     static final ArchRule onlyChecksRunCommands = noClasses()
@@ -279,6 +279,8 @@ class ArchitectureTest {
             .resideOutsideOfPackage("..coordinator.check..")
             .and()
             .doNotHaveFullyQualifiedName("dev.rota.coordinator.app.LocalSetup")
+            .and()
+            .doNotHaveFullyQualifiedName("dev.rota.coordinator.app.recovery.OwnCopies")
             .should()
             .dependOnClassesThat(assignableTo(ProcessBuilder.class).or(assignableTo(Process.class)))
             .orShould()

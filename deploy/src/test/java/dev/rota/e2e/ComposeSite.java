@@ -101,7 +101,12 @@ final class ComposeSite implements AutoCloseable {
 
     /** Makes the files of another host image available as {@code /shared/tree}. */
     void shareImage(String image) throws IOException, InterruptedException {
+        shareImage(hosts, image);
+    }
+
+    static void shareImage(SystemdHosts hosts, String image) throws IOException, InterruptedException {
         onMachine(
+                hosts,
                 "root=$(deploy/hosts/hosts.sh image \"$1\"); cp -al \"$root\" \"$0/tree\" || cp -aT \"$root\" \"$0/tree\"",
                 image);
     }
@@ -122,6 +127,11 @@ final class ComposeSite implements AutoCloseable {
     }
 
     private void onMachine(String script, String argument) throws IOException, InterruptedException {
+        onMachine(hosts, script, argument);
+    }
+
+    private static void onMachine(SystemdHosts hosts, String script, String argument)
+            throws IOException, InterruptedException {
         Process process = new ProcessBuilder("sh", "-ec", script, hosts.shared().toString(), argument)
                 .directory(InstalledHost.REPOSITORY.toFile())
                 .redirectErrorStream(true)

@@ -1,22 +1,18 @@
 package dev.rota.e2e;
 
+import static dev.rota.e2e.LostHostGuide.SERVER;
+import static dev.rota.e2e.LostHostGuide.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.rota.demo.Ports;
 import dev.rota.demo.Processes;
+import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Site;
 import dev.rota.demo.SystemdHosts;
-import dev.rota.demo.Unavailable;
-import dev.rota.demo.standin.CondaEnvironment;
+import dev.rota.demo.mattermost.MattermostReleases;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,13 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** The guides to copies and to a lost host, with Debian's restic and SeaweedFS's S3 server. */
 @Tag("web")
 class LostHostIT {
-    private static final String SERVER = "n1";
-    private static final String STORE = "store";
-    private static final String RESOURCES = ". /opt/rota/deploy/src/test/resources/";
+
+    private static final String NEWEST_RESTIC = "0.18.1";
 
     private final Site site;
     private final SystemdHosts hosts;
-    private String prelude = "";
+    private LostHostGuide guide;
 
     LostHostIT(@TempDir Path directory) throws IOException {
         site = new Site(InstalledHost.REPOSITORY, directory, 1, new Ports(), new Processes(directory));
@@ -46,27 +41,20 @@ class LostHostIT {
     @Test
     void aComposeApplicationComesBackWithItsCoordinator() throws IOException, InterruptedException {
         startWiki();
-        guide("backups.md", Map.of());
         sh(
                 "cd /srv/wiki; echo newer than the coordinator > data/note; rota backup wiki --yes --stable 0s; image wiki:latest 2.0");
+        assertThat(sh("rota backup wiki --verify").replaceAll("\\s+", " "))
+                .contains("was read", "a Compose service has no sandbox");
         String before = sh("wiki_state");
-
-        hosts.revert(SERVER);
-        // The new host has the other image store, whose images have other ids.
-        CondaEnvironment compose = conda("docker-compose", "5.5.1");
-        Files.copy(
-                compose.prefix().resolve("bin/docker-compose"),
-                hosts.shared().resolve("docker-compose"),
-                StandardCopyOption.COPY_ATTRIBUTES);
-        // Docker's directory is on a disk of its own, which the snapshot does not cover.
-        sh(
-                "systemctl is-system-running --wait || :; systemctl stop docker.socket docker; rm -rf /var/lib/docker/* /srv/wiki");
+        loseDocker();
+        // The new host has the other image store, whose images have other ids, and the newest restic.
+        guide.share("docker-compose", "5.5.1", "docker-compose");
+        guide.share("restic", NEWEST_RESTIC, "restic");
         assertThat(
                         sh(
-                                "install_units; use_current_docker 2> /dev/null; write_secrets; docker image ls --quiet; docker volume ls --quiet"))
+                                "cp /shared/restic /usr/local/bin; use_current_docker 2> /dev/null; docker image ls --quiet; docker volume ls --quiet"))
                 .isEmpty();
-        guide("lost-host.md", Map.of("(?m)^(tar|mkdir|chown|mysql|systemctl stop) .*", ":"));
-
+        guide.restored(SERVER);
         assertThat(sh("wiki_state")).isEqualTo(before);
         sh("cd /srv/wiki; stays; rota upgrade wiki --yes --stable 0s");
         assertThat(sh("curl -fsS localhost:8080/version")).isEqualTo("2.0");
@@ -75,7 +63,6 @@ class LostHostIT {
     @Test
     void copiesServeARollbackAndTheirFailuresLoseNothing() throws IOException, InterruptedException {
         startWiki();
-        guide("backups.md", Map.of());
         String before = sh("wiki_state");
         sh("""
             configure() { sed -i "s|^backups:.*|backups: {repository: '$repository', $1}|" /etc/rota/coordinator.yaml; systemctl reload rota-coordinator; }
@@ -97,8 +84,9 @@ class LostHostIT {
         assertThat(sh("rota doctor")).contains("wrong password");
 
         String started = sh(". /srv/configure.sh; configure 'required: true'; wiki_started");
-        assertThat(hosts.run(SERVER, prelude + "rota backup wiki").exit()).isEqualTo(StandinScene.REFUSED);
-        assertThat(hosts.run(SERVER, prelude + "rota backup wiki --yes --stable 0s")
+        assertThat(hosts.run(SERVER, guide.prelude() + "rota backup wiki").exit())
+                .isEqualTo(StandinScene.REFUSED);
+        assertThat(hosts.run(SERVER, guide.prelude() + "rota backup wiki --yes --stable 0s")
                         .output())
                 .contains("wrong password");
         assertThat(sh("wiki_started")).isEqualTo(started);
@@ -111,7 +99,6 @@ class LostHostIT {
     @Test
     void theCoordinatorSharesNoRepositoryWithAnotherHost() throws IOException, InterruptedException {
         startWiki();
-        guide("backups.md", Map.of());
         String backUp = "rota-coordinator backup --config /etc/rota/coordinator.yaml --repository $repository/";
         sh("""
             echo other > /srv/other
@@ -130,115 +117,109 @@ class LostHostIT {
     }
 
     @Test
-    void aNextcloudServerComesBackWithItsCoordinator() throws IOException, InterruptedException {
+    void mattermostInItsVendorsShapeComesBack() throws IOException, InterruptedException {
+        startProject("mattermost");
+        ReleaseFile release = MattermostReleases.build(site).get(0);
+        RotaPackages.share(hosts, release.artifact());
+        sh("cd /srv/project; mattermost_image %1$s; set_up %1$s; sql \"INSERT INTO posts (message) VALUES ('before')\""
+                .formatted(release.version()));
+        projectComesBack(
+                "stays; policies; served; cat .env *.yml; stat -c %u volumes/app/*/; sql 'SELECT message FROM posts'");
+    }
+
+    @Test
+    void mattermostFromItsArchiveComesBack() throws IOException, InterruptedException {
+        Path deb = RotaPackages.deb();
+        guide = LostHostGuide.boot(site, hosts, "bookworm-mattermost", true, "mattermost/fixture.sh");
+        guide.share("restic", NEWEST_RESTIC, "restic");
+        String install = "cp /shared/restic /usr/local/bin; dpkg --install " + RotaPackages.share(hosts, deb);
+        String archive =
+                RotaPackages.share(hosts, MattermostReleases.build(site).get(0).artifact());
+        sh(
+                "set_up " + archive
+                        + "; rm $root/config/rota-dump.secret; echo before > $root/data/upload; sql \"INSERT INTO posts (message) VALUES ('before')\"");
+        sh(install + "; rota-coordinator init --local --yes");
+        guide.awaitNode(SERVER, "mattermost");
+        guide.setUpCopies(SERVER, "mattermost", true);
+        String state =
+                "cat $root/data/upload /etc/default/mattermost; stat -c %U $root/*; sql 'SELECT message FROM posts'; api system/ping";
+        String before = sh(state);
+
+        guide.lose(SERVER);
+        sh(install);
+        guide.restored(SERVER);
+        assertThat(sh(state)).isEqualTo(before);
+    }
+
+    @Test
+    void seafileInItsVendorsShapeComesBack() throws IOException, InterruptedException {
+        startProject("seafile");
+        sh(
+                "cd /srv/project; seafile_image 13.0.12; set_up 13.0.12; echo before > /opt/seafile-data/seafile/seafile-data/block");
+        projectComesBack(
+                "stays; policies; running; served; cat .env *.yml /opt/seafile-data/seafile/seafile-data/block; schema");
+    }
+
+    @Test
+    void aNextcloudServerIsDrilledAndComesBackWithItsCoordinator() throws IOException, InterruptedException {
         NextcloudReleases releases = NextcloudReleases.find();
         Path deb = RotaPackages.deb();
-        boot("bookworm-nextcloud", true);
-        for (String fixture : List.of("nextcloud/fixture.sh", "hosts/restic.sh")) {
-            prelude += ". "
-                    + RotaPackages.share(
-                            hosts, InstalledHost.REPOSITORY.resolve("deploy/src/test/resources/" + fixture))
-                    + "; ";
-        }
+        guide = LostHostGuide.boot(site, hosts, "bookworm-nextcloud", true, "nextcloud/fixture.sh");
         String archive = RotaPackages.share(hosts, releases.archive(releases.target()));
-        String install = "dpkg --install " + RotaPackages.share(hosts, deb) + "; write_secrets";
-        hosts.sh(STORE, prelude + "start_store");
-        sh("systemctl is-system-running --wait || :; set_up " + archive + " apache_with_mariadb; " + install
-                + "; rota-coordinator init --local --yes");
-        awaitNode("nextcloud");
-        guide("backups.md", Map.of("\\bwiki\\b", "nextcloud"));
+        String install = "dpkg --install " + RotaPackages.share(hosts, deb);
+        sh("set_up " + archive + " apache_with_mariadb; " + install + "; rota-coordinator init --local --yes");
+        guide.awaitNode(SERVER, "nextcloud");
+        guide.setUpCopies(SERVER, "nextcloud", true);
+        assertThat(sh("rota backup nextcloud --verify").replaceAll("\\s+", " "))
+                .contains("was restored in a sandbox", "the test account logged in", "counts were compared");
 
-        hosts.revert(SERVER);
-        sh("systemctl is-system-running --wait || :; " + install
-                + "; apache_with_mariadb; mysql -e 'DROP DATABASE files; DROP USER cloud@localhost'");
-        guide(
-                "lost-host.md",
-                Map.of(
-                        "nextcloud-VERSION.tar.bz2",
-                        archive,
-                        "DBNAME",
-                        "files",
-                        "DBUSER",
-                        "cloud",
-                        "DBPASSWORD",
-                        "\\${password//\\\\\\\\/\\\\\\\\\\\\\\\\}"));
-
-        assertThat(sh("dav M%C3%BCller.txt")).isEqualTo("before");
+        guide.lose(SERVER);
+        sh(install);
+        guide.restored(SERVER);
+        assertThat(sh("echo http://cloud.test/nextcloud > /srv/site; dav M%C3%BCller.txt"))
+                .isEqualTo("before");
+        sh("alter_copy 'find rota-dump -type f -exec truncate --size 50K {} +'");
+        assertThat(guide.refused(SERVER, "rota backup nextcloud --verify")).contains("cannot be restored");
     }
 
     private void startWiki() throws IOException, InterruptedException {
-        boot("trixie-docker", false);
-        prelude =
-                RESOURCES + "compose/fixture.sh; " + RESOURCES + "hosts/restic.sh; " + RESOURCES + "compose/wiki.sh; ";
-        hosts.sh(STORE, prelude + "systemctl start docker-registry; start_store");
-        sh(
-                "systemctl is-system-running --wait || :; install_units; start_wiki; rota-coordinator init --local --yes; write_secrets");
+        guide = LostHostGuide.boot(site, hosts, "trixie-docker", false, "compose/fixture.sh", "compose/wiki.sh");
+        guide.on(STORE, "systemctl start docker-registry");
+        sh("install_units; start_wiki; rota-coordinator init --local --yes");
         sh("echo 'releases: {insecure_registries: [\"store:5000\"]}' >> /etc/rota/coordinator.yaml");
-        awaitNode("wiki");
+        guide.awaitNode(SERVER, "wiki");
+        guide.setUpCopies(SERVER, "wiki", true);
     }
 
-    /** The server's snapshot is the empty host that replaces it. */
-    private void boot(String image, boolean bare) throws IOException, InterruptedException {
-        try {
-            if (bare) {
-                hosts.upBare(image);
-            } else {
-                hosts.up(image, false);
-            }
-        } catch (Unavailable e) {
-            abort(String.valueOf(e.getMessage()));
-        }
-        Files.copy(
-                conda("seaweedfs", "4.18").prefix().resolve("bin/weed"),
-                hosts.shared().resolve("weed"),
-                StandardCopyOption.COPY_ATTRIBUTES);
-        hosts.snapshot(SERVER);
+    /** The images take their programs from {@code /shared/tree}, and the registry outlives the server. */
+    private void startProject(String product) throws IOException, InterruptedException {
+        guide = LostHostGuide.boot(
+                site, hosts, "trixie-docker", false, "compose/fixture.sh", "compose/" + product + ".sh");
+        guide = new LostHostGuide(site, hosts, guide.prelude() + "registry=store:5000; ");
+        ComposeSite.shareImage(hosts, "bookworm-nextcloud");
+        guide.on(STORE, "systemctl start docker-registry");
+        sh("install_units; mkdir /srv/project");
     }
 
-    private CondaEnvironment conda(String name, String version) throws IOException, InterruptedException {
-        CondaEnvironment environment = new CondaEnvironment(site, name, version);
-        try {
-            environment.prepare();
-        } catch (Unavailable e) {
-            abort(String.valueOf(e.getMessage()));
-        }
-        return environment;
+    private void projectComesBack(String state) throws IOException, InterruptedException {
+        sh("rota-coordinator init --local --yes");
+        guide.awaitNode(SERVER, "project");
+        guide.setUpCopies(SERVER, "project", true);
+        String before = sh("cd /srv/project; " + state);
+        loseDocker();
+        guide.restored(SERVER);
+        guide.awaitOn(SERVER, "cd /srv/project; served");
+        assertThat(sh("cd /srv/project; " + state)).isEqualTo(before);
     }
 
-    /** Runs every command of a guide, after replacing some patterns. The command that restores the data is the one that Rota has printed. */
-    private void guide(String page, Map<String, String> replacements) throws IOException, InterruptedException {
-        String printed = "";
-        for (String line : Runbook.commands(page)) {
-            String command = line.replace("s3:https://s3.example.org/rota", "s3:http://store:8333/rota");
-            for (Map.Entry<String, String> replacement : replacements.entrySet()) {
-                command = command.replaceAll(replacement.getKey(), replacement.getValue());
-            }
-            if (command.startsWith("rota nodes restore")) {
-                command = Pattern.compile("rota nodes restore .*")
-                        .matcher(printed)
-                        .results()
-                        .findFirst()
-                        .orElseThrow()
-                        .group();
-            } else if (command.startsWith("rota hold")) {
-                // A person is slower than the agent.
-                await().atMost(Scene.LONG)
-                        .until(() -> hosts.run(SERVER, "rota nodes --output json | grep -q 'connected.: true'")
-                                        .exit()
-                                == 0);
-            }
-            printed += sh(command) + "\n";
-        }
-    }
-
-    private void awaitNode(String name) {
-        await().atMost(Scene.LONG)
-                .until(() -> hosts.run(SERVER, "rota nodes | grep -E '^" + name + " .* yes '")
-                                .exit()
-                        == 0);
+    /** Docker's directory is on a disk of its own, which the snapshot does not cover. */
+    private void loseDocker() throws IOException, InterruptedException {
+        guide.lose(SERVER);
+        sh(
+                "systemctl stop docker.socket docker; rm -rf /var/lib/docker/* /srv/{wiki,project} /opt/sea*; install_units");
     }
 
     private String sh(String script) throws IOException, InterruptedException {
-        return hosts.sh(SERVER, prelude + script);
+        return guide.sh(script);
     }
 }

@@ -229,6 +229,11 @@ public enum PlanOption {
             onClusters().inherited().byDefault("false"),
             "In a full stop, keep each node drained for the --stable time. The outage is longer, but clients write"
                     + " nothing to a release that fails in that time."),
+    VERIFY(
+            flag("verify"),
+            in(PlanKind.BACKUP),
+            "Make no backup, but prove the newest one: restore it in a sandbox, start the product there, log in and"
+                    + " compare the census. Nothing is stopped."),
     ALLOW_DOWNGRADE(
             flag("allow_downgrade"),
             in(UPGRADE, ROLLBACK),

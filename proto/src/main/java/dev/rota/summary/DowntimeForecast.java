@@ -34,7 +34,8 @@ public final class DowntimeForecast {
         }
         boolean reloads = plan.getConfigurationCount() > 0
                 && ConfigurationSummary.nodes(plan, Activation.RELOAD).size() == plan.getConfigurationCount();
-        if (stops.isEmpty() && (plan.getModulesCount() > 0 || reloads)) {
+        boolean keepsServing = plan.getModulesCount() > 0 || reloads || PlanSummary.onlyBacksUp(plan);
+        if (stops.isEmpty() && keepsServing) {
             return "none expected: no node leaves service";
         }
         if (stops.isEmpty()) {

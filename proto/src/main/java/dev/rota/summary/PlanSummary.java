@@ -47,6 +47,9 @@ public final class PlanSummary {
         if (!plan.getRestores().isEmpty()) {
             return "restore backup " + plan.getRestores() + "; the version stays " + plan.getFrom();
         }
+        if (drills(plan)) {
+            return "none; the newest backup is restored in a sandbox";
+        }
         if (plan.getOperation().equals("finalize")) {
             return "finalize the upgrade from " + plan.getFrom() + " to " + plan.getTo();
         }
@@ -60,6 +63,12 @@ public final class PlanSummary {
         String path = String.join(
                 " -> ", plan.getPathList().isEmpty() ? List.of(plan.getFrom(), plan.getTo()) : plan.getPathList());
         return reverted.isEmpty() ? path : reverted + ": " + path;
+    }
+
+    private static boolean drills(Plan plan) {
+        return plan.getBatchesList().stream()
+                .flatMap(batch -> batch.getLanesList().stream())
+                .anyMatch(lane -> lane.getPhasesList().contains(Phase.DRILL.label()));
     }
 
     /** One line for each distinct change of an image, with short digests. */
@@ -280,7 +289,7 @@ public final class PlanSummary {
                 .map(test -> "; '" + test.getName() + "' is off until the agents set "
                         + String.join(" and ", test.getParametersList()))
                 .collect(Collectors.joining());
-        return tests.isEmpty()
+        return tests.isEmpty() || onlyBacksUp(plan)
                 ? ""
                 : String.join(", ", tests) + "; on every serving node "
                         + (turns ? "after each turn" : "once all serve again") + off;
@@ -289,9 +298,15 @@ public final class PlanSummary {
     /** Which census queries are compared; empty if none is. */
     public static String census(Plan plan) {
         List<String> queries = plan.getOversight().getCensusList();
-        return queries.isEmpty()
+        return queries.isEmpty() || onlyBacksUp(plan)
                 ? ""
                 : String.join(", ", queries) + "; what a node had before must be there afterwards";
+    }
+
+    /** Whether it is a backup or a drill beside the serving product, which has no turns. */
+    static boolean onlyBacksUp(Plan plan) {
+        return OperationKind.BACKUP.label().equals(plan.getOperation())
+                && plan.getHopsList().stream().allMatch(hop -> hop.getMode().equals("soft"));
     }
 
     /** A metric gate's limits, and when it is evaluated. */

@@ -139,6 +139,7 @@ secrets:
   - {file: "${secrets_file}", each: '^[ \t]*\w*(?:password|secret): *(["'']?)(?<value>.+?)\1(?: +#.*| *)$'}
 compose: {images: '(^|/)(ejabberd|ejabberd/ecs)$', skip: "${skip}"}
 environment:
+  ROTA_SETUP_LIB: "${script.setup-lib}"
   ROTA_WORK: "${state.dir}"
   ROTA_STATE: "${state.dir}/private"
   ROTA_NODE: "${erlang_node}"
@@ -219,6 +220,9 @@ hot_fixes:
   run: [sh, "${script.modules}", fixes, "${reloads}/none", "", ""]
   each: '^(?<name>\S+) (?<digest>\w*) (?<place>file|memory)$'
 merge: {run: [sh, "${script.merge}", merge, "${script.merge-erl}"]}
+setup:
+  list: {run: [sh, "${script.setup}", list]}
+  prepare: {run: [sh, "${script.setup}", prepare, "${script.node}"]}
 census: {run: [sh, "${script.node}", census, "${script.census-erl}"]}
 configuration:
   # The agent must reach the files itself, and as ejabberd's user.
@@ -524,6 +528,7 @@ rehearsal:
     within: 2h
     do:
       - restore: {from: "${backup.dir}/ejabberd.tar.zst", to: "${backup.dir}/content"}
+        unless: [{file: "${backup.dir}/content"}]
       - title: restore the files and databases, as a cluster of one node
         run: [sh, "${script.rehearsal}", restore, "${rehearsal.dir}", "${backup.dir}/content"]
       - remove: {paths: ["${backup.dir}/content", "${backup.dir}/ejabberd.tar.zst"]}
@@ -559,6 +564,16 @@ rehearsal:
     do:
       - title: add a node of ${release.version}
         run: [sh, "${script.rehearsal}", mixed, "${rehearsal.dir}", "${release.version}"]
+  drill:
+    do:
+      - title: note how the node runs
+        run: [sh, "${script.rehearsal}", drill, "${rehearsal.dir}", "${backup.dir}"]
+  login:
+    do:
+      - title: log in and chat
+        run: [sh, "${script.rehearsal}", login, "${rehearsal.dir}", "${script.client-erl}", "${script.partner-erl}", "${script.login-erl}"]
+        env: {ROTA_TEST_ACCOUNT: "${test_account}", ROTA_TEST_PASSWORD: "${test_password}"}
+  recount: {title: take the census, run: [sh, "${script.rehearsal}", recount, "${rehearsal.dir}", "${script.census-erl}"]}
 # Modules are loaded again without ejabberd's own "update": that unloads a module whose file is cut off, does not see a change under the same
 # -vsn, kills processes at the second load, and ends with 0 whatever happened.
 modules:
@@ -663,3 +678,5 @@ scripts:
   rehearsal-erl: {file: ejabberd/rehearsal.erl}
   experiment-erl: {file: ejabberd/experiment.erl}
   rehearsal-lib: {file: lib/rehearsal.sh}
+  setup: {file: ejabberd/setup.sh}
+  setup-lib: {file: lib/setup.sh}

@@ -133,6 +133,7 @@ environment:
   ROTA_RESTORE_LIB: "${script.restore-lib}"
   ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
+  ROTA_SETUP_LIB: "${script.setup-lib}"
   ROTA_TABLES_LIB: "${script.tables}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
@@ -455,6 +456,9 @@ rollback:
       - title: restore the database, once for all nodes
         run: [sh, "${script.database}", restore, "${database}", "${database_name}", "${database_password}", "${root}.rota/restored/dump", "${hop.id}", "${script.claim}"]
       - remove: {paths: ["${root}.rota/restored"]}
+setup:
+  list: {run: [sh, "${script.setup}", list, "${database}", "${database_name}", "${database_password}", "${data}", "${log}"]}
+  prepare: {run: [sh, "${script.setup}", prepare, "${database}", "${database_name}", "${database_password}"]}
 # The copy is at the installation's own paths. It runs without systemd, with the running server's environment.
 rehearsal:
   left_out:
@@ -652,5 +656,7 @@ scripts:
   logins-lib: {file: lib/logins.sh}
   census-lib: {file: lib/census.sh}
   database-lib: {file: lib/database.sh}
+  setup-lib: {file: lib/setup.sh}
+  setup: {file: mattermost/setup.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}
   mirror-lib: {file: lib/mirror.sh}

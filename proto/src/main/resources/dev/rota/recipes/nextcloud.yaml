@@ -95,6 +95,7 @@ environment:
   ROTA_REPLACE_LIB: "${script.replace-lib}"
   ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
+  ROTA_SETUP_LIB: "${script.setup-lib}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
   ROTA_RESTORE_LIB: "${script.restore-lib}"
@@ -552,6 +553,9 @@ rollback:
       - title: notify clients of the restore
         run: ["${php}", "${root}/occ", config:system:set, data-fingerprint, "--value=${hop.id}"]
       - remove: {paths: ["${reloads}/restored", "${dump}", "${root}/config/CAN_INSTALL"]}
+setup:
+  list: {run: [sh, "${script.setup}", list, "${database}", "${database_name}", "${database_password}", "${php}", "${root}", "${data}", "${web}"]}
+  prepare: {run: [sh, "${script.setup}", prepare, "${database}", "${database_name}", "${database_password}", "${php}", "${root}", "${data}", "${web}"]}
 # The copy is at the installation's own paths, so these are the commands of the phases above. PHP's built-in web server serves it.
 rehearsal:
   left_out:
@@ -632,6 +636,18 @@ rehearsal:
       - title: add missing indices, columns and primary keys
         run: [sh, -c, 'for what in indices columns primary-keys; do "$0" "$1" "db:add-missing-$what" --no-interaction; done', "${php}", "${root}/occ"]
         exit: any
+  drill:
+    within: 12h
+    do:
+      - title: copy the release, and take the rest from the backup
+        run: [sh, "${script.rehearsal}", drill, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}",
+              "${php}", "${root}", "${script.config}", "${backup.dir}", "${dump}", "${data}", "${releases}", "${reloads}"]
+  login:
+    do:
+      - title: log in with the test account
+        run: [sh, "${script.account}", "${php}", "${script.probe}", "http://127.0.0.1:8080", "${test_file}"]
+        env: {ROTA_AUTHORIZATION: "${test_authorization}", ROTA_LOGINS_LIB: "${script.logins-lib}", ROTA_HOST: ""}
+  recount: {title: take the census, run: [sh, "${script.rehearsal}", recount, "${rehearsal.dir}", "${database}", "${database_name}", "${database_password}", "${script.census}"]}
 # Apps come from the app store, to each app server by itself; the database they share is brought up to date by the first one.
 modules:
   noun: app
@@ -736,6 +752,8 @@ scripts:
   logins-lib: {file: lib/logins.sh}
   census-lib: {file: lib/census.sh}
   database-lib: {file: lib/database.sh}
+  setup-lib: {file: lib/setup.sh}
+  setup: {file: nextcloud/setup.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}
   mirror-lib: {file: lib/mirror.sh}
   restore-lib: {file: lib/restore.sh}

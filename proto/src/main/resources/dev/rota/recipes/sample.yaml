@@ -186,6 +186,12 @@ rehearsal:                              # deploy/doc/reference/recipe-rehearsal.
       - title: copy the configuration and the installed release
         run: [sh, -c, 'mkdir "$1/log" "$1/run" && cp -RH current "$1/installed" && cp node.properties "$1" && { [ ! -d fault ] || cp -R fault "$1"; }', sh, "${rehearsal.dir}/root"]
         dir: "${root}"
+  drill:
+    do:
+      - title: copy the installed release, and take the rest from the backup
+        run: [sh, -c, 'mkdir -p "$1/log" "$1/run" "$1/releases" && cp -RH current "$1/installed" && mv "$2/saved/node.properties" "$1" && mv "$2/saved/entries.dump" "$2"',
+              sh, "${rehearsal.dir}/root", "${backup.dir}"]
+        dir: "${root}"
   mounts: [{path: "${root}", from: "${rehearsal.dir}/root"}]
   restore:
     do:

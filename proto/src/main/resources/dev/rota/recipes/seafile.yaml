@@ -146,6 +146,7 @@ environment:
   ROTA_REPLACE_LIB: "${script.replace-lib}"
   ROTA_CENSUS_LIB: "${script.census-lib}"
   ROTA_DATABASE_LIB: "${script.database-lib}"
+  ROTA_SETUP_LIB: "${script.setup-lib}"
   ROTA_TABLES_LIB: "${script.tables}"
   ROTA_REHEARSAL_LIB: "${script.rehearsal-lib}"
   ROTA_MIRROR_LIB: "${script.mirror-lib}"
@@ -552,6 +553,9 @@ rollback:
         when: {compose: ""}
         run: [echo, "the backup is restored. When the server runs, check the libraries with ${top}/seafile-server-latest/seaf-fsck.sh. Professional edition: rebuild the search index unless pro-data was in the backup (search_index)"]
       - remove: {paths: ["${work}/rota/restored"]}
+setup:
+  list: {run: [sh, "${script.setup}", list, "${client}", "${dump_options}", "${databases}"]}
+  prepare: {run: [sh, "${script.setup}", prepare, "${client}", "${dump_options}", "${databases}"]}
 # The copy is at the installation's own paths and has its own process list, so Seafile's scripts see only the copy.
 rehearsal:
   left_out:
@@ -697,6 +701,8 @@ scripts:
   logins-lib: {file: lib/logins.sh}
   census-lib: {file: lib/census.sh}
   database-lib: {file: lib/database.sh}
+  setup-lib: {file: lib/setup.sh}
+  setup: {file: seafile/setup.sh}
   rehearsal-lib: {file: lib/rehearsal.sh}
   mirror-lib: {file: lib/mirror.sh}
   restore-lib: {file: lib/restore.sh}

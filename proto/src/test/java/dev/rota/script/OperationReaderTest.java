@@ -16,7 +16,7 @@ class OperationReaderTest {
                 .collect(joining("\n", "", "\n"));
 
         assertThat(keys).isEqualTo("""
-                        backup: cluster, gate-every, gate-retry, gate-wait, stable, watch-drained
+                        backup: cluster, gate-every, gate-retry, gate-wait, stable, verify, watch-drained
                         patch: cluster, after-turn, before-turn, between-stable, blocked-limit, canary, downtime-budget, exclude, failed-probes, gate-every, gate-retry, gate-wait, max-unavailable, min-serving, mode, no-canary, nodes, on-failure, pause-after, reboot, retries, retry-backoff, security-only, stable, watch-drained, while-stopped
                         reconfigure: cluster, after-turn, before-turn, between-stable, blocked-limit, canary, downtime-budget, exclude, failed-probes, gate-every, gate-retry, gate-wait, max-unavailable, min-serving, mode, no-canary, nodes, on-failure, pause-after, restart, retries, retry-backoff, stable, watch-drained, while-stopped
                         reload: cluster, after-turn, before-turn, canary, exclude, from, gate-every, gate-retry, gate-wait, modules, no-canary, nodes, on-failure, pause-after, stable, watch-drained

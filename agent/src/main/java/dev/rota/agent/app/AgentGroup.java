@@ -3,6 +3,7 @@ package dev.rota.agent.app;
 import dev.rota.agent.config.NodeFile;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.file.DataLock;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.internal.DaemonThreads;
 import java.io.IOException;

@@ -8,6 +8,7 @@ import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.JobManager;
 import dev.rota.agent.job.SelfTest;
 import dev.rota.agent.job.StepTargets;
+import dev.rota.agent.job.rehearsal.BackupDrill;
 import dev.rota.agent.job.rehearsal.RehearsalManager;
 import dev.rota.agent.job.store.BackupDirectory;
 import dev.rota.agent.job.store.TermStore;
@@ -15,6 +16,7 @@ import dev.rota.agent.link.AgentIdentity;
 import dev.rota.agent.link.CoordinatorLink;
 import dev.rota.agent.link.TestAccountRequests;
 import dev.rota.agent.link.TlsChannels;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.file.DurableFiles;
 import dev.rota.internal.DaemonThreads;
 import dev.rota.internal.ProcessTable;
@@ -104,6 +106,7 @@ final class AgentProcess {
                 settings.recipe().name(),
                 settings.recipe().digest().substring(0, 12),
                 contexts.user());
+        jobs.drillIn(new BackupDrill(settings.rehearsal()));
         jobs.resume();
         if (jobs.open().isEmpty()) {
             selfTest();

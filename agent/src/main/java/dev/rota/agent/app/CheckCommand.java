@@ -5,6 +5,7 @@ import dev.rota.agent.config.Settings;
 import dev.rota.agent.file.DataLock;
 import dev.rota.agent.job.SelfTest;
 import dev.rota.agent.secret.KnownSecrets;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;

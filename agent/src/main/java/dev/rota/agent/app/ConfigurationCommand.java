@@ -4,6 +4,7 @@ import dev.rota.agent.action.configuration.ConfigurationMonitor;
 import dev.rota.agent.action.configuration.LocalConfiguration;
 import dev.rota.agent.action.observe.InstalledReleases;
 import dev.rota.agent.job.ContextFactory;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.contract.version.Version;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -8,6 +8,7 @@ import dev.rota.agent.config.NodeFile;
 import dev.rota.agent.file.DataLock;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.link.AdminClient;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.contract.recipe.ComposeProducts;
 import dev.rota.enrollment.EnrollmentException;
 import dev.rota.enrollment.IdentityFiles;

@@ -8,6 +8,7 @@ import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
 import dev.rota.agent.file.DataLock;
 import dev.rota.agent.file.FileTrees;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.contract.recipe.Compose;
 import dev.rota.contract.recipe.ComposeProducts;
 import dev.rota.contract.recipe.Recipe;

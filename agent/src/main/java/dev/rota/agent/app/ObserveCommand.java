@@ -9,6 +9,7 @@ import dev.rota.agent.action.observe.StopChecks;
 import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.job.ContextFactory;
+import dev.rota.agent.wiring.Wiring;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

@@ -7,6 +7,7 @@ import dev.rota.agent.action.observe.ProductQueries;
 import dev.rota.agent.action.observe.Survey;
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.job.ContextFactory;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.contract.action.Query;
 import dev.rota.contract.loader.Recipes;
 import dev.rota.contract.recipe.Compose;

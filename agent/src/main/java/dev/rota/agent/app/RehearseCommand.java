@@ -9,6 +9,7 @@ import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.PhaseTrial;
 import dev.rota.agent.job.rehearsal.RehearsalListener;
 import dev.rota.agent.job.rehearsal.RehearsalRun;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.contract.artifact.ArtifactName;
 import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.template.Values;

@@ -6,6 +6,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.config.HostChecks;
 import dev.rota.agent.config.SettingsLoader;
 import dev.rota.agent.job.ContextFactory;
+import dev.rota.agent.wiring.Wiring;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;

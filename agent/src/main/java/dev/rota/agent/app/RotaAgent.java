@@ -1,6 +1,7 @@
 package dev.rota.agent.app;
 
-import dev.rota.agent.copy.RestoreSetupCommand;
+import dev.rota.agent.host.RestoreHostCommand;
+import dev.rota.agent.host.RestoreSetupCommand;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.enrollment.EnrollmentException;
 import dev.rota.input.CommandLines;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Spec;
             ConfigurationCommand.class,
             TryCommand.class,
             RehearseCommand.class,
+            RestoreHostCommand.class,
             RestoreSetupCommand.class,
             RemoveAccountCommand.class
         },

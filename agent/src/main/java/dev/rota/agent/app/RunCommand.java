@@ -2,6 +2,7 @@ package dev.rota.agent.app;
 
 import dev.rota.agent.config.Settings;
 import dev.rota.agent.file.DataLock;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.input.ReloadSignal;
 import java.io.IOException;
 import java.util.concurrent.Callable;

@@ -7,6 +7,7 @@ import dev.rota.agent.config.Settings;
 import dev.rota.agent.config.SettingsLoader;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.link.TestAccountRequests;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.wire.agent.v1.ChangeTestAccount;
 import dev.rota.wire.agent.v1.TestAccountResult;
 import java.io.BufferedReader;

@@ -6,6 +6,7 @@ import dev.rota.agent.action.observe.ProductObserver;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.PhaseTrial;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.contract.action.PhaseSpec;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.template.Values;

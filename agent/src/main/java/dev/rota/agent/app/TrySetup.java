@@ -10,6 +10,7 @@ import dev.rota.agent.exec.RunAs;
 import dev.rota.agent.file.DataLock;
 import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.job.NodeParameters;
+import dev.rota.agent.wiring.Wiring;
 import dev.rota.contract.loader.RecipeLoader;
 import dev.rota.contract.loader.Recipes;
 import dev.rota.contract.recipe.Parameters;

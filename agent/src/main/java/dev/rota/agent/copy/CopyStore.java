@@ -18,11 +18,13 @@ import dev.rota.internal.restic.Restic;
 import dev.rota.internal.restic.ResticSecrets;
 import dev.rota.internal.restic.Snapshot;
 import dev.rota.internal.restic.SnapshotKind;
+import dev.rota.internal.restic.Snapshots;
 import dev.rota.net.PemFiles;
 import dev.rota.wire.agent.v1.Backup;
-import dev.rota.wire.agent.v1.BackupCopy;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.CopyOrder;
+import dev.rota.wire.agent.v1.ListBackups;
+import dev.rota.wire.agent.v1.RepositoryCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** This node's copies in a restic repository. One step at a time may copy or fetch; lists can be made beside it. */
 public final class CopyStore {
@@ -55,6 +58,7 @@ public final class CopyStore {
     private final CopySettings settings;
     private final Path ca;
     private final Path directory;
+    private final RepositoryChecks checks;
 
     public CopyStore(String node, StepContext context, CopySettings settings, Path ca) {
         this.node = node;
@@ -62,6 +66,7 @@ public final class CopyStore {
         this.settings = settings;
         this.ca = ca;
         this.directory = context.places().copies();
+        this.checks = new RepositoryChecks(directory.resolve("check"), context.clock());
     }
 
     /** The digests of the backups that the repository had when it was last listed. */
@@ -73,7 +78,9 @@ public final class CopyStore {
     }
 
     /** Adds the copies to a list of backups, or why they are unknown. */
-    public void list(String repository, BackupList.Builder list) throws InterruptedException {
+    public void list(ListBackups request, BackupList.Builder list) throws InterruptedException {
+        String repository = request.getRepository();
+        Deadline deadline = Deadline.in(FOR_LISTS, context.clock());
         try {
             if (repository.isEmpty()) {
                 Files.deleteIfExists(directory.resolve(DIGESTS));
@@ -81,7 +88,19 @@ public final class CopyStore {
             }
             list.setCopyFailure(Text.prefix(
                     DurableFiles.readText(directory.resolve(FAILURE)).orElse(""), MAX_PROBLEM));
-            List<Snapshot> all = restic(repository).snapshots(FOR_LISTS);
+            Restic restic = restic(repository);
+            Snapshots listed = restic.snapshots(FOR_LISTS);
+            List<Snapshot> all = listed.all();
+            listed.problem().ifPresent(list::addProblems);
+            copied().stream()
+                    .reduce((earlier, later) -> later)
+                    .filter(id -> all.stream().noneMatch(snapshot -> Snapshot.isNamedBy(snapshot.id(), id)))
+                    .ifPresent(list::setLostCopy);
+            if (request.hasCheckAfterSeconds()) {
+                checks.start(restic, repository, Duration.ofSeconds(request.getCheckAfterSeconds()));
+                checks.await(deadline);
+            }
+            checks.last(repository).ifPresent(list::setCheck);
             copies(all).stream().map(Copy::described).limit(MAX_LISTED).forEach(list::addCopies);
             exposedKey(repository, all)
                     .map(problem -> Text.prefix(problem, MAX_PROBLEM))
@@ -97,7 +116,7 @@ public final class CopyStore {
     }
 
     private List<Copy> copiesBeforeWriting(String repository) throws IOException, InterruptedException {
-        List<Snapshot> all = restic(repository).snapshots(FOR_STEPS);
+        List<Snapshot> all = restic(repository).snapshots(FOR_STEPS).all();
         Optional<String> problem = exposedKey(repository, all);
         if (problem.isPresent()) {
             throw new IOException(problem.get());
@@ -130,16 +149,12 @@ public final class CopyStore {
             throws ActionFailure, IOException, InterruptedException {
         Restic restic = restic(order.getRepository());
         List<Copy> present = copiesBeforeWriting(order.getRepository());
-        // restic also keeps the snapshot of a run that has failed to read a file.
-        List<String> complete = new ArrayList<>(DurableFiles.readText(directory.resolve(COPIED))
-                .orElse("")
-                .lines()
-                .toList());
-        complete.retainAll(present.stream().map(copy -> copy.snapshot().id()).toList());
+        List<String> complete = new ArrayList<>(copied());
+        complete.removeIf(id -> present.stream().noneMatch(copy -> copy.isNamedBy(id)));
         for (Backup backup : backups) {
             if (present.stream()
-                    .noneMatch(copy -> copy.holds(backup.getSha256())
-                            && complete.contains(copy.snapshot().id()))) {
+                    .noneMatch(copy ->
+                            copy.holds(backup.getSha256()) && complete.stream().anyMatch(copy::isNamedBy))) {
                 Restic.Saved saved = copy(restic, backup, order.getHopsOrThrow(backup.getHop()), progress);
                 complete.add(saved.id());
                 DurableFiles.write(directory.resolve(COPIED), String.join("\n", complete));
@@ -147,6 +162,27 @@ public final class CopyStore {
                         + saved.addedBytes() + " bytes were new\n");
             }
         }
+    }
+
+    /** Copies the installed release, unless a package installs it or the repository has it. */
+    public void copyRelease(String repository, String rollout, String version, Progress progress)
+            throws IOException, InterruptedException {
+        SetupList list = SetupList.parse(DurableFiles.readText(
+                        directory.resolve("setups").resolve(rollout).resolve(SetupList.ENTRY))
+                .orElse(""));
+        if (!list.paths(SetupList.Item.RELEASE).isEmpty()) {
+            Restic restic = restic(repository);
+            new ReleaseCopies(node, installation(), restic.snapshots(FOR_STEPS).all())
+                    .copy(restic, version, list, progress);
+        }
+    }
+
+    /** The snapshots that this agent has completed, oldest first. restic also keeps that of a run which has failed to read a file. */
+    private List<String> copied() throws IOException {
+        return DurableFiles.readText(directory.resolve(COPIED))
+                .orElse("")
+                .lines()
+                .toList();
     }
 
     private Restic.Saved copy(Restic restic, Backup backup, String holder, Progress progress)
@@ -161,8 +197,10 @@ public final class CopyStore {
             Map<String, String> tags = CopyTags.of(backup, holder);
             // The setup is that of the rollout's first hop.
             Path setup = directory.resolve("setups").resolve(backup.getRollout());
-            if (backup.getHop().equals(backup.getRollout() + ".1") && Files.isDirectory(setup)) {
-                FileTrees.copy(setup, tree.resolve(NodeSetup.ENTRY), bytes -> {});
+            if (backup.getHop().equals(backup.getRollout() + ".1") && Files.exists(setup.resolve(SetupList.ENTRY))) {
+                for (Path entry : FileTrees.entries(setup)) {
+                    FileTrees.copy(entry, tree.resolve(setup.relativize(entry)), bytes -> {});
+                }
                 tags.put(CopyTags.SETUP, "yes");
             }
             Content content = Content.of(tree);
@@ -181,29 +219,52 @@ public final class CopyStore {
         }
     }
 
-    /**
-     * Forgets this installation's copies of this node, except the newest ones and those of some rollouts.
-     *
-     * @throws IOException also if the repository has kept them, as an append-only one does
-     */
+    /** Forgets this installation's copies of this node, except those of the newest backups and of some rollouts. */
     public void forgetOld(CopyOrder order, Collection<String> neededRollouts) throws IOException, InterruptedException {
+        if (order.getKeep() == 0) {
+            return;
+        }
+        Optional<RepositoryCheck> failed = checks.last(order.getRepository())
+                .filter(check -> !check.getDamage().isEmpty());
+        if (failed.isPresent()) {
+            throw new IOException("the repository has failed its last check, so the new copy may be damaged too");
+        }
         Restic restic = restic(order.getRepository());
-        List<Copy> own = copies(restic.snapshots(FOR_STEPS)).stream()
+        Snapshots listed = restic.snapshots(FOR_STEPS);
+        List<Copy> own = own(listed);
+        List<String> newest = own.stream()
+                .map(copy -> copy.backup().getSha256())
+                .distinct()
+                .limit(order.getKeep())
+                .toList();
+        Map<Boolean, List<Copy>> kept = own.stream()
+                .collect(Collectors.partitioningBy(
+                        copy -> newest.contains(copy.backup().getSha256())
+                                || neededRollouts.contains(copy.backup().getRollout())));
+        Stream<Snapshot> releases =
+                new ReleaseCopies(node, installation(), listed.all()).neededByNone(kept.getOrDefault(true, List.of()));
+        restic.forget(
+                Stream.concat(kept.getOrDefault(false, List.of()).stream().map(Copy::snapshot), releases)
+                        .toList(),
+                Restic.LOCK_PATIENCE);
+    }
+
+    private List<Copy> own(Snapshots listed) throws IOException {
+        return copies(listed.all()).stream()
                 .filter(copy -> !copy.described().getForeign())
                 .toList();
-        List<Snapshot> old = own.stream()
-                .skip(order.getKeep() == 0 ? own.size() : order.getKeep())
-                .filter(copy ->
-                        !neededRollouts.contains(copy.described().getBackup().getRollout()))
-                .map(Copy::snapshot)
-                .toList();
-        if (!old.isEmpty()
-                && restic.forget(old)
-                && copies(restic.snapshots(FOR_STEPS)).stream()
-                        .map(Copy::snapshot)
-                        .anyMatch(old::contains)) {
-            throw new IOException(order.getRepository() + " has kept them");
+    }
+
+    /** The newest copy that this installation has made of this node. Fails if an unreadable snapshot is the one that it made last. */
+    public Optional<Copy> newest(String repository) throws IOException, InterruptedException {
+        Snapshots listed = restic(repository).snapshots(FOR_STEPS);
+        List<Copy> own = own(listed);
+        Optional<String> last = copied().stream().reduce((earlier, later) -> later);
+        if (last.isPresent() && !own.isEmpty() && own.stream().noneMatch(copy -> copy.isNamedBy(last.get()))) {
+            throw new IOException(
+                    "the latest copy, snapshot " + Snapshot.shortId(last.get()) + ", is missing or unreadable");
         }
+        return own.stream().findFirst();
     }
 
     /** Records why the latest copy has failed; empty if it has succeeded. */
@@ -219,33 +280,47 @@ public final class CopyStore {
     /** Makes a backup's directory from its copy, and returns the backup's description. Empty if the repository has no such copy. */
     public Optional<Backup> fetch(String repository, String sha256, Path target, Progress progress)
             throws ActionFailure, IOException, InterruptedException {
-        Restic restic = restic(repository);
-        Optional<Copy> copy = copies(restic.snapshots(FOR_STEPS)).stream()
+        Optional<Copy> copy = copies(restic(repository).snapshots(FOR_STEPS).all()).stream()
                 .filter(candidate -> candidate.holds(sha256))
                 .findFirst();
         if (copy.isEmpty()) {
             return Optional.empty();
         }
-        Snapshot snapshot = copy.get().snapshot();
         Path tree = fresh(staging("incoming"));
         try {
-            new DiskSpace(tree, context.diskFloorBytes()).require(Content.bytesIn(snapshot.tag(CopyTags.CONTENT)));
-            restic.restore(snapshot, Optional.empty(), tree);
-            if (!Content.of(tree).tag().equals(snapshot.tag(CopyTags.CONTENT))) {
-                throw new IOException("snapshot " + Snapshot.shortId(snapshot.id()) + " lacks some of its files");
-            }
+            download(repository, copy.get(), tree, progress);
             DurableFiles.directories(target.resolveSibling(""), DataLayout.BACKUPS_OF_A_HOP);
             DurableFiles.directories(target);
             trees(progress).pack(tree, target);
-            return Optional.of(copy.get().described().getBackup());
+            return Optional.of(copy.get().backup());
         } finally {
             FileTrees.delete(tree);
         }
     }
 
-    private record Copy(Snapshot snapshot, BackupCopy described) {
-        boolean holds(String sha256) {
-            return described.getBackup().getSha256().equals(sha256);
+    /** Fetches and verifies a copy's files, as {@link ArchiveTrees} lays them out. */
+    public void download(String repository, Copy copy, Path tree, Progress progress)
+            throws ActionFailure, IOException, InterruptedException {
+        Snapshot snapshot = copy.snapshot();
+        long bytes = Content.bytesIn(snapshot.tag(CopyTags.CONTENT));
+        new DiskSpace(tree, context.diskFloorBytes()).require(bytes);
+        try (ProgressMeter meter =
+                progress.start("fetching the copy of " + copy.backup().getHop(), bytes)) {
+            restic(repository).restore(snapshot, List.of(), tree, meter::add);
+        }
+        if (!Content.of(tree).tag().equals(snapshot.tag(CopyTags.CONTENT))) {
+            throw new IOException("snapshot " + Snapshot.shortId(snapshot.id()) + " lacks some of its files");
+        }
+    }
+
+    /** Fetches and verifies a copy, and keeps nothing of it. */
+    public void read(String repository, Copy copy, Progress progress)
+            throws ActionFailure, IOException, InterruptedException {
+        Path tree = fresh(staging("incoming"));
+        try {
+            download(repository, copy, tree, progress);
+        } finally {
+            FileTrees.delete(tree);
         }
     }
 

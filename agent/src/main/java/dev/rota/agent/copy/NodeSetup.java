@@ -1,10 +1,12 @@
 package dev.rota.agent.copy;
 
+import com.google.common.collect.Iterables;
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.ProjectSetup;
 import dev.rota.agent.action.configuration.ConfigurationPaths;
+import dev.rota.agent.copy.SetupList.Item;
 import dev.rota.agent.file.ExtendedAttributes;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.file.DurableFiles;
@@ -34,10 +36,18 @@ public final class NodeSetup {
 
     private NodeSetup() {}
 
-    /** Copies the node's files into a new directory, and returns those that were left out for their size. */
-    public static List<Path> capture(StepContext context, List<Path> own, Path tree, Deadline deadline)
+    /**
+     * Copies the node's files to {@link #ENTRY} in a new directory, and writes their {@link SetupList} there.
+     *
+     * @param own the agent's files; the first is its configuration
+     * @return the paths that were left out for their size
+     */
+    public static List<Path> capture(StepContext context, List<Path> own, Path directory, Deadline deadline)
             throws IOException, InterruptedException {
+        Path tree = directory.resolve(ENTRY);
         DurableFiles.directories(tree);
+        SetupList list = SetupSurvey.completed(SetupSurvey.ofRecipe(context, deadline), deadline)
+                .with(Item.AGENT, List.of(own.get(0)));
         DataLayout places = context.places();
         List<Path> paths = new ArrayList<>(own);
         paths.addAll(List.of(
@@ -45,6 +55,7 @@ public final class NodeSetup {
                 places.role(),
                 places.data().resolve(KnownCoordinators.FILE),
                 places.data().resolve("discovered-" + context.recipe().name() + ".properties")));
+        paths.addAll(list.paths(Item.FILE));
         paths.addAll(ConfigurationPaths.of(context, deadline));
         Path stateDirectory = Path.of(context.values().text("${state.dir}"));
         // Discovery needs a running product, so what it has written is needed too, such as a database's password.
@@ -60,6 +71,7 @@ public final class NodeSetup {
 
         if (context.isComposeService()) {
             ProjectSetup project = ProjectSetup.of(context, deadline);
+            list = list.with(Item.DATA, project.data());
             for (Path path : project.files()) {
                 (isSmall(path) ? paths : omitted).add(path);
             }
@@ -67,14 +79,50 @@ public final class NodeSetup {
                 Files.writeString(mirror(record.getKey(), tree), record.getValue());
             }
         }
+        copy(paths, tree);
+        copy(linkedFiles(tree), tree);
+        // They stay empty, and keep their owners and modes.
+        for (Path path :
+                Iterables.concat(list.paths(Item.DATA), list.paths(Item.DIRECTORY), list.paths(Item.RELEASE))) {
+            if (Files.isDirectory(path)) {
+                var unused = mirror(path.resolve("any"), tree);
+            }
+        }
+        Files.writeString(
+                directory.resolve(SetupList.ENTRY),
+                SetupSurvey.withOwners(list, tree).text());
+        return omitted;
+    }
+
+    private static void copy(List<Path> paths, Path tree) throws IOException {
         for (Path path : paths) {
             if (Files.exists(path) && Files.notExists(below(tree, path), LinkOption.NOFOLLOW_LINKS)) {
                 FileTrees.copy(path.toRealPath(), mirror(path, tree), bytes -> {});
             } else if (Files.isDirectory(path)) {
-                var unused = restore(path.toRealPath(), below(tree, path));
+                var unused = restore(path.toRealPath(), below(tree, path), (copy, existing) -> false);
             }
         }
-        return omitted;
+    }
+
+    /** The files in {@code /etc} that the copied links lead to. Debian keeps ejabberd's node name in one. */
+    private static List<Path> linkedFiles(Path tree) throws IOException {
+        List<Path> files = new ArrayList<>();
+        FileTrees.visit(tree, (file, found) -> {
+            Path link = Path.of("/").resolve(tree.relativize(file));
+            if (found.isSymbolicLink()
+                    && Files.isRegularFile(link)
+                    && isRootsLink(link)
+                    && link.toRealPath().startsWith("/etc")) {
+                files.add(link.toRealPath());
+            }
+            return true;
+        });
+        return files;
+    }
+
+    /** The product's user must not choose which of root's files are copied. */
+    private static boolean isRootsLink(Path link) throws IOException {
+        return Files.getAttribute(link, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(0);
     }
 
     private static boolean isSmall(Path path) throws IOException {
@@ -88,7 +136,8 @@ public final class NodeSetup {
         return bytesAndFiles[0] <= MAX_BYTES && bytesAndFiles[1] <= MAX_FILES;
     }
 
-    private static Path below(Path tree, Path path) {
+    /** The place of a path in a tree. */
+    public static Path below(Path tree, Path path) {
         return tree.resolve(Path.of("/").relativize(path.toAbsolutePath().normalize()));
     }
 
@@ -105,7 +154,7 @@ public final class NodeSetup {
     /**
      * What a restore has done.
      *
-     * @param created the files that were missing
+     * @param created the files that were missing, or were replaced
      * @param present the files that the host now has as in the setup
      * @param kept those that exist with another content
      */
@@ -115,16 +164,26 @@ public final class NodeSetup {
         }
     }
 
-    /** Creates the files of a tree that the host lacks. It overwrites none. */
-    public static Outcome restore(Path tree, Path root) throws IOException {
+    /** Decides about a file that differs from the copy. */
+    public interface Conflicts {
+        /** Whether the copy replaces the existing file. */
+        boolean replaces(Path copy, Path existing) throws IOException;
+    }
+
+    /** Creates the files of a tree that the host lacks. */
+    public static Outcome restore(Path tree, Path root, Conflicts conflicts) throws IOException {
         Outcome outcome = new Outcome();
         FileTrees.visit(tree, (file, found) -> {
             Path target = root.resolve(tree.relativize(file));
-            if (Files.notExists(target, LinkOption.NOFOLLOW_LINKS)) {
+            boolean replaced = found.isRegularFile()
+                    && Files.isRegularFile(target)
+                    && Files.mismatch(file, target) >= 0
+                    && conflicts.replaces(file, target);
+            if (replaced || Files.notExists(target, LinkOption.NOFOLLOW_LINKS)) {
                 Path partial = found.isDirectory() ? target : FileTrees.beside(target);
                 Files.copy(file, partial, StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS);
                 ExtendedAttributes.copy(file, partial);
-                Files.move(partial, target);
+                Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
                 outcome.created().add(target);
             }
             if (found.isRegularFile()) {

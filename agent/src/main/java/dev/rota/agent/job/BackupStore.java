@@ -9,7 +9,9 @@ import dev.rota.agent.action.archive.BackupVerifier;
 import dev.rota.agent.action.archive.Bulk;
 import dev.rota.agent.action.archive.RestoreLayout;
 import dev.rota.agent.action.archive.StoredPaths;
+import dev.rota.agent.action.observe.BackupCensus;
 import dev.rota.agent.copy.CopyStore;
+import dev.rota.agent.copy.DrillRecords;
 import dev.rota.agent.file.FileTrees;
 import dev.rota.agent.job.store.BackupDirectory;
 import dev.rota.agent.job.store.JobId;
@@ -259,7 +261,8 @@ public final class BackupStore {
         }
     }
 
-    private SortedMap<String, String> verified(Path directory, String sha256, Progress progress)
+    /** Reads a backup completely, and records the outcome for the list. */
+    SortedMap<String, String> verified(Path directory, String sha256, Progress progress)
             throws IOException, ActionFailure, InterruptedException {
         try {
             SortedMap<String, String> facts = verifier.verify(directory, sha256, progress);
@@ -303,6 +306,7 @@ public final class BackupStore {
         if (phase == Phase.BACKUP
                 && !facts.getOrDefault(BackupResult.SHA256, "").isEmpty()) {
             Backup made = record(order, facts, now);
+            BackupCensus.attach(places, places.backup(JobId.hop(made.getHop()), made.getNode()), now);
             replacedData = made.hasKeepUntil() ? ReplacedDataStore.facts(List.of(made), List.of()) : Map.of();
         }
         if (order.getPruneBackups()) {
@@ -508,8 +512,9 @@ public final class BackupStore {
     public BackupList list(ListBackups request) throws InterruptedException {
         BackupList.Builder all = list(request.getRequestId()).toBuilder();
         if (copies.isPresent()) {
-            copies.get().list(request.getRepository(), all);
+            copies.get().list(request, all);
         }
+        all.addAllDrills(new DrillRecords(places).all());
         return all.build();
     }
 }

@@ -1,34 +1,28 @@
 package dev.rota.agent.job;
 
-import dev.rota.agent.action.api.AbortMark;
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.Progress;
 import dev.rota.agent.copy.CopyStore;
+import dev.rota.agent.job.store.AbortableWork;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.step.JobState;
 import dev.rota.agent.step.StepMeasurements;
 import dev.rota.agent.step.Verdict;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.StepCode;
+import dev.rota.contract.template.Values;
 import dev.rota.internal.CopyFacts;
-import dev.rota.internal.DaemonThreads;
 import dev.rota.internal.NoticeFacts;
 import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.agent.v1.CopyOrder;
 import dev.rota.wire.agent.v1.RunStep;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
@@ -73,49 +67,14 @@ record CopyJob(
     }
 
     private void supervise(Phase phase, Map<String, String> facts) throws ActionFailure, InterruptedException {
-        Deadline deadline =
-                Deadline.in(Duration.ofMillis(Integer.toUnsignedLong(order.getTimeoutMs())), contexts.clock());
-        FutureTask<Void> work = new FutureTask<>(() -> {
+        AbortableWork.run(directory, order, contexts.clock(), StepCode.COPY_FAILED, () -> {
             if (phase == Phase.COPY) {
                 copy(facts);
             } else {
-                prepare(deadline);
+                prepare(Deadline.in(Duration.ofMillis(Integer.toUnsignedLong(order.getTimeoutMs())), contexts.clock()));
             }
             return null;
         });
-        Thread worker = DaemonThreads.thread("copy", work);
-        worker.start();
-        try {
-            while (!finishes(work)) {
-                if (new AbortMark(directory.path()).isSet()) {
-                    throw new ActionFailure(StepCode.ABORTED, "the abort ended it");
-                }
-                if (deadline.passed()) {
-                    throw new ActionFailure(StepCode.COPY_FAILED, "it did not finish in time");
-                }
-            }
-        } catch (ExecutionException e) {
-            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new ActionFailure(
-                    StepCode.COPY_FAILED,
-                    cause instanceof ActionFailure failure
-                            ? failure.message()
-                            : cause instanceof FileSystemException
-                                    ? cause.toString()
-                                    : String.valueOf(cause.getMessage()));
-        } finally {
-            worker.interrupt();
-            worker.join();
-        }
-    }
-
-    private static boolean finishes(FutureTask<Void> work) throws ExecutionException, InterruptedException {
-        try {
-            work.get(1, TimeUnit.SECONDS);
-            return true;
-        } catch (TimeoutException running) {
-            return false;
-        }
     }
 
     private void prepare(Deadline deadline) throws IOException, InterruptedException {
@@ -143,7 +102,10 @@ record CopyJob(
                 throw new IOException("backup " + hop + " is no longer on the node");
             }
         }
-        store().copy(copy, wanted, new Progress(contexts.clock(), reporter::transfer), this::say);
+        Progress progress = new Progress(contexts.clock(), reporter::transfer);
+        store().copy(copy, wanted, progress, this::say);
+        store().copyRelease(
+                        copy.getRepository(), rollout, order.getValuesOrDefault(Values.RELEASE_VERSION, ""), progress);
         store().recordFailure("");
         wanted.forEach(backup -> facts.put(CopyFacts.copied(backup.getHop()), backup.getSha256()));
         try {
@@ -154,8 +116,7 @@ record CopyJob(
         } catch (IOException e) {
             facts.put(
                     NOTICE,
-                    contexts.node() + ": the backup was copied, but old copies were not removed: " + e.getMessage()
-                            + "; for an append-only repository, set 'keep: all'");
+                    contexts.node() + ": the backup was copied, but old copies were not removed: " + e.getMessage());
         }
     }
 

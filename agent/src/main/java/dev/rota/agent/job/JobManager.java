@@ -15,12 +15,14 @@ import dev.rota.agent.action.configuration.SnapshotStore;
 import dev.rota.agent.action.observe.ErrorLog;
 import dev.rota.agent.action.observe.SystemdUnits;
 import dev.rota.agent.exec.FileSystemSync;
+import dev.rota.agent.job.store.AbortableWork;
 import dev.rota.agent.job.store.JobDirectory;
 import dev.rota.agent.job.store.JobId;
 import dev.rota.agent.job.store.JobStore;
 import dev.rota.agent.job.store.ReplacedDataLock;
 import dev.rota.agent.job.store.RolloutHistory;
 import dev.rota.agent.job.store.ScriptFiles;
+import dev.rota.agent.job.store.StaleModules;
 import dev.rota.agent.job.store.TermStore;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.agent.secret.MessageRedactor;
@@ -95,6 +97,7 @@ public final class JobManager implements AutoCloseable {
     private final Prefetcher prefetcher;
     private final JobListener listener;
     private final BackupStore backups;
+    private volatile DrillJob.Sandbox sandbox = DrillJob.Sandbox.NONE;
     private final StaleModules stale;
     private final ErrorLog errors;
     private final ModuleSteps moduleSteps;
@@ -401,12 +404,20 @@ public final class JobManager implements AutoCloseable {
         }
     }
 
+    /** Sets where drills run. Call it before any step starts or resumes. */
+    public void drillIn(DrillJob.Sandbox sandbox) {
+        this.sandbox = sandbox;
+    }
+
     private JobState.Finished execute(JobId id, JobDirectory directory, RunStep order, JobReporter reporter)
             throws IOException, InterruptedException {
         ContextFactory about = subjects.of(order.getRecipe(), order.getRecipeDigest());
         if (id.phase().runsCommand()) {
             ContextFactory timed = about.with(directory.clock(contexts.clock().instant()));
             return new CommandJob(directory, order, timed, actions, reporter).run(id.phase(), subjects.commands());
+        }
+        if (id.phase() == Phase.DRILL) {
+            return new DrillJob(directory, order, about, backups, sandbox, reporter).run();
         }
         if (id.phase().copies()) {
             return new CopyJob(directory, order, about, backups, reporter).run(id.phase());
@@ -469,7 +480,15 @@ public final class JobManager implements AutoCloseable {
         RunStep order = step.order();
         Map<String, String> restorable;
         try {
-            restorable = backups.verified(order, new Progress(contexts.clock(), step.reporter()::transfer));
+            Progress progress = new Progress(contexts.clock(), step.reporter()::transfer);
+            restorable = order.hasCopy()
+                    ? AbortableWork.run(
+                            step.directory(),
+                            order,
+                            contexts.clock(),
+                            StepCode.IO_ERROR,
+                            () -> backups.verified(order, progress))
+                    : backups.verified(order, progress);
         } catch (ActionFailure e) {
             return withoutWork(Verdict.failed(e.code(), e.message(), "verify the backup", ""));
         }

@@ -8,6 +8,7 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.observe.ModuleQuery;
 import dev.rota.agent.action.observe.OriginQuery;
+import dev.rota.agent.job.store.StaleModules;
 import dev.rota.contract.action.Work;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.protocol.StepCode;

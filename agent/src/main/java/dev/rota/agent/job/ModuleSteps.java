@@ -1,5 +1,6 @@
 package dev.rota.agent.job;
 
+import dev.rota.agent.job.store.StaleModules;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.template.Values;
 import dev.rota.wire.agent.v1.RunStep;

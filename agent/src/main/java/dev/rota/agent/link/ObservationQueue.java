@@ -7,7 +7,7 @@ import dev.rota.agent.action.observe.HotFixQuery;
 import dev.rota.agent.action.observe.ProjectFingerprint;
 import dev.rota.agent.file.DiskSpace;
 import dev.rota.agent.job.ContextFactory;
-import dev.rota.agent.job.StaleModules;
+import dev.rota.agent.job.store.StaleModules;
 import dev.rota.contract.loader.Recipes;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.recipe.ComposeProducts;

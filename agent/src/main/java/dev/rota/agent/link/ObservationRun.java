@@ -5,6 +5,7 @@ import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.configuration.ConfigurationMonitor;
+import dev.rota.agent.action.observe.BackupCensus;
 import dev.rota.agent.action.observe.CensusRun;
 import dev.rota.agent.action.observe.EarlyChecks;
 import dev.rota.agent.action.observe.ErrorLog;
@@ -286,6 +287,7 @@ final class ObservationRun {
         return () -> {
             CensusRun.Result census = run.await();
             census.found().forEach((title, found) -> seen.putCensus(title, found.text()));
+            BackupCensus.remember(context.places(), census.found());
             if (request.getSmoke()) {
                 census.failures()
                         .forEach((title, cause) ->

@@ -223,6 +223,10 @@ public final class MessageRedactor {
                     .setShortage(secrets.text(list.getRoom().getShortage()))
                     .setUnknown(secrets.text(list.getRoom().getUnknown()));
         }
+        if (list.hasCheck()) {
+            b.getCheckBuilder().setDamage(secrets.text(list.getCheck().getDamage()));
+        }
+        b.getDrillsBuilderList().forEach(drill -> drill.setSentence(secrets.text(drill.getSentence())));
         return b.clearBackups()
                 .addAllBackups(list.getBackupsList().stream().map(this::redact).toList())
                 .clearReplaced()

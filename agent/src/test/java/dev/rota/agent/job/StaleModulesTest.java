@@ -3,6 +3,7 @@ package dev.rota.agent.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.agent.action.api.DataLayout;
+import dev.rota.agent.job.store.StaleModules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -26,6 +26,10 @@ class MessageRedactorTest {
             "rollout",
             "hop",
             "snapshot",
+            "lost_copy",
+            "repository",
+            "rota.agent.v1.Drill.outcome",
+            "rota.agent.v1.Drill.backup",
             "holder",
             "node",
             "sha256",
@@ -51,7 +55,7 @@ class MessageRedactorTest {
 
     private static void fill(Message.Builder message, FieldDescriptor field) {
         List<Object> values = new ArrayList<>();
-        if (KEPT.contains(field.getName())) {
+        if (KEPT.contains(field.getName()) || KEPT.contains(field.getFullName())) {
             return;
         } else if (field.getJavaType() == FieldDescriptor.JavaType.STRING) {
             values.add("a " + SECRET);

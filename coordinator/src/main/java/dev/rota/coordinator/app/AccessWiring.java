@@ -1,6 +1,7 @@
 package dev.rota.coordinator.app;
 
 import dev.rota.coordinator.app.common.DataLayout;
+import dev.rota.coordinator.app.common.OwnAddress;
 import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.domain.access.KnownCertificate;
 import dev.rota.coordinator.grpc.operator.OperatorServices;
@@ -56,7 +57,7 @@ record AccessWiring(List<BindableService> services, RevocationGuard guard) {
         }
 
         RequestGate gate = new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), executor);
-        Issuer issuer = new Issuer(store, c.members(), clock);
+        Issuer issuer = new Issuer(store, c.members(), OwnAddress.of(config).orElse(""), clock);
         CoordinatorAdmission coordinators = new CoordinatorAdmission(c.members(), c.memberChanges(), host);
         c.onTick(new CoordinatorPromotion(records, c.members(), c.memberChanges())::poll);
         EnrollmentService enrollment =

@@ -3,6 +3,7 @@ package dev.rota.coordinator.app;
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ProgramVersion;
+import dev.rota.coordinator.app.recovery.OwnCopies;
 import dev.rota.coordinator.artifact.DirectoryArtifactStore;
 import dev.rota.coordinator.artifact.source.PublishedReleases;
 import dev.rota.coordinator.check.ExternalCheckRunner;
@@ -15,6 +16,7 @@ import dev.rota.coordinator.grpc.agent.AgentLinkSettings;
 import dev.rota.coordinator.grpc.operator.OperatorServices;
 import dev.rota.coordinator.grpc.transport.AddressAnnouncement;
 import dev.rota.coordinator.grpc.transport.GrpcServer;
+import dev.rota.coordinator.grpc.transport.ServiceTable;
 import dev.rota.coordinator.grpc.transport.TlsFiles;
 import dev.rota.coordinator.journal.RaftJournal;
 import dev.rota.coordinator.logs.DirectoryNotificationStore;
@@ -29,6 +31,7 @@ import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.notification.CopyAlarms;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.runtime.review.ReviewCommands;
 import dev.rota.coordinator.security.VerifiedCertificateCache;
@@ -38,6 +41,7 @@ import dev.rota.coordinator.service.ReleaseSourceService;
 import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.console.ConsoleQueries;
 import dev.rota.coordinator.service.console.SessionService;
+import dev.rota.coordinator.service.node.NodeReturnService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
 import dev.rota.coordinator.service.review.ReviewService;
 import dev.rota.coordinator.service.validation.ReleaseCheck;
@@ -47,13 +51,13 @@ import dev.rota.coordinator.web.oidc.AccountRenewals;
 import dev.rota.coordinator.web.oidc.IdentityProvider;
 import dev.rota.internal.DaemonThreads;
 import dev.rota.net.ProxySettings;
+import dev.rota.wire.agent.v1.NodeReturnGrpc;
 import io.grpc.BindableService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
@@ -68,12 +72,18 @@ public final class CoordinatorApp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorApp.class);
 
     private final ResourceStack resources;
+    private final Coordinator coordinator;
     private final GrpcServer server;
     private final ConfigReloader reloader;
     private final Optional<ConsoleServer> console;
 
     private CoordinatorApp(
-            ResourceStack resources, GrpcServer server, ConfigReloader reloader, Optional<ConsoleServer> console) {
+            ResourceStack resources,
+            Coordinator coordinator,
+            GrpcServer server,
+            ConfigReloader reloader,
+            Optional<ConsoleServer> console) {
+        this.coordinator = coordinator;
         this.console = console;
         this.resources = resources;
         this.server = server;
@@ -165,6 +175,8 @@ public final class CoordinatorApp implements AutoCloseable {
         coordinator.startScripts(operations);
         coordinator.startRetests();
         coordinator.onTick(coordinator.copies()::poll);
+        coordinator.onTick(
+                new CopyAlarms(coordinator.config(), coordinator.copies(), coordinator.announcements(), clock)::tick);
         OperatorApi api = OperatorWiring.create(
                 coordinator, operations, catalogue, artifacts, watchers, config.heartbeat(), ProgramVersion.text());
         coordinator.notifications().adviseWith(api.recovery()::remedy);
@@ -187,7 +199,18 @@ public final class CoordinatorApp implements AutoCloseable {
                         coordinator.members(),
                         clock,
                         watchers)::poll);
-        ConsoleServices shared = shared(coordinator, api, sources, provider, audit, peers, watchers);
+        RequestGate gate = new RequestGate(
+                coordinator.reads(), coordinator.members(), coordinator.stateReader(), coordinator.config(), watchers);
+        ConsoleServices shared = shared(coordinator, api, sources, provider, audit, peers, gate);
+        NodeReturnService returns = new NodeReturnService(
+                gate,
+                api,
+                coordinator.stateReader(),
+                coordinator.config(),
+                coordinator.observer(),
+                coordinator::agentInstance);
+        services.add(new ServiceTable(NodeReturnGrpc.getServiceDescriptor())
+                .unary(NodeReturnGrpc.getBringBackMethod(), returns::bringBack));
         services.add(OperatorServices.reviews(shared.reviews()));
         services.add(OperatorServices.rehearsals(shared.rehearsals()));
         services.add(OperatorServices.sources(sources));
@@ -210,13 +233,22 @@ public final class CoordinatorApp implements AutoCloseable {
         resources.add(agentLink);
         MetricsWiring.start(config, coordinator, console, resources);
         return new CoordinatorApp(
-                resources, server, new ConfigReloader(config, coordinator, messenger, provider), console);
+                resources, coordinator, server, new ConfigReloader(config, coordinator, messenger, provider), console);
     }
 
     /** Applies the file's reloadable settings and the recipes, or nothing; the log and {@code rota doctor} report a failure. */
     public void reload(Path file) {
         reloader.reload(file);
         console.ifPresent(ConsoleServer::reload);
+    }
+
+    /** Copies this coordinator's backup regularly, and has the doctor report on that. */
+    public void copyBackups(Path file, Path data) {
+        OwnCopies copies = new OwnCopies(file, data, coordinator.stateReader()::get);
+        coordinator.copies().watchCoordinator(copies::problem);
+        Thread thread = DaemonThreads.thread("rota-copies", copies);
+        resources.add(thread::interrupt);
+        thread.start();
     }
 
     /** The port agents and operators connect to. */
@@ -238,8 +270,7 @@ public final class CoordinatorApp implements AutoCloseable {
             IdentityProvider provider,
             AuditWiring audit,
             PeerWiring peers,
-            Executor executor) {
-        RequestGate gate = new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), executor);
+            RequestGate gate) {
         StateReader state = c.stateReader();
         ReviewCommands reviews =
                 new ReviewCommands(state, c.config(), c.revisions(), c.agents(), peers::notes, c.proposer());

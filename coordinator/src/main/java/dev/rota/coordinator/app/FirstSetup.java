@@ -98,7 +98,7 @@ record FirstSetup(
         directory.setGroup(users.lookupPrincipalByGroupName(USER));
     }
 
-    void write(Authority authority) throws IOException {
+    void writeIdentity(Authority authority) throws IOException {
         Path existing = existingAncestor(identity);
         authority.issueOperator(admin, Role.ADMIN).writeTo(identity);
         DurableFiles.replace(identity.resolve(IdentityFiles.COORDINATORS), address() + "\n", "rw-r--r--");
@@ -106,7 +106,10 @@ record FirstSetup(
                 existing.equals(identity)
                         ? identity
                         : existing.resolve(existing.relativize(identity).getName(0)));
+    }
 
+    void write(Authority authority) throws IOException {
+        writeIdentity(authority);
         writeConfiguration("""
                 # Nodes that join with a token need no entry here. Reload this file with SIGHUP.
                 name: %s
@@ -125,6 +128,10 @@ record FirstSetup(
                                 local ? "passages" : "always")
                 + (local ? "# On loopback, an agent that ends is noticed at once.\nheartbeat: 15s\n" : "")
                 + mirror.map(m -> "releases:\n  mirror: " + quoted(m) + "\n").orElse(""));
+        writeEnvironment();
+    }
+
+    void writeEnvironment() throws IOException {
         Path environment = config.resolveSibling("coordinator.env");
         if (local && config.equals(SYSTEM_CONFIG) && !Files.exists(environment)) {
             DurableFiles.replace(

@@ -2,6 +2,8 @@ package dev.rota.coordinator.app;
 
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ExitCode;
+import dev.rota.coordinator.app.common.OwnAddress;
+import dev.rota.coordinator.config.CoordinatorConfig;
 import dev.rota.coordinator.config.MemberDirectory;
 import dev.rota.coordinator.security.Authority;
 import dev.rota.coordinator.security.Credentials;
@@ -69,11 +71,18 @@ final class IssueCommand implements Runnable {
             return Authority.open(DataLayout.authority(data.toAbsolutePath().normalize()), Instant::now);
         }
 
-        /** Stores the coordinators' addresses with an operator's identity, if this coordinator has learned any. */
+        /** Stores the coordinators' addresses with an operator's identity, if they are known here. */
         void listCoordinators() throws IOException {
             String addresses = MemberDirectory.stored(data).stream()
                     .map(member -> member.address() + "\n")
                     .collect(Collectors.joining());
+            if (addresses.isEmpty()
+                    && data.equals(FirstSetup.SYSTEM_DATA)
+                    && Files.isReadable(FirstSetup.SYSTEM_CONFIG)) {
+                addresses = OwnAddress.of(CoordinatorConfig.load(FirstSetup.SYSTEM_CONFIG))
+                        .map(own -> own + "\n")
+                        .orElse("");
+            }
             Path file = out.resolve(IdentityFiles.COORDINATORS);
             if (!addresses.isEmpty() && Files.notExists(file)) {
                 DurableFiles.replace(file, addresses, "rw-r--r--");

@@ -56,6 +56,15 @@ final class LocalSetup {
                 true);
     }
 
+    /** Runs {@code rota hold --release} on this terminal, and returns its exit code. */
+    static int releaseHold(FirstSetup setup) throws IOException, InterruptedException {
+        String program = Path.of(System.getProperty(PROGRAMS, ""), "rota").toString();
+        return new ProcessBuilder(program, "hold", "--release", "--identity=" + setup.identity())
+                .inheritIO()
+                .start()
+                .waitFor();
+    }
+
     /** Runs {@code rota-agent join-all} on this terminal, and returns its exit code. */
     static int joinAll(FirstSetup setup, boolean yes, boolean noStart, Optional<Boolean> testAccount)
             throws IOException, InterruptedException {

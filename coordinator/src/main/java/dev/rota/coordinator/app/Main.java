@@ -41,6 +41,7 @@ import picocli.CommandLine.Spec;
             BackupCommand.class,
             VerifyBackupCommand.class,
             RestoreCommand.class,
+            StartRestoredCommand.class,
             RecoverCommand.class,
             RaiseTermCommand.class,
             NotesCommand.class

@@ -40,6 +40,7 @@ final class ServeCommand implements Callable<Integer> {
         CompletableFuture<Throwable> fatal = new CompletableFuture<>();
         try (CoordinatorApp app = CoordinatorApp.start(config, fatal::complete)) {
             Runtime.getRuntime().addShutdownHook(new Thread(app::close, "rota-stop"));
+            app.copyBackups(option.file(), config.data());
             DaemonThreads.start("rota-reload", () -> reload(signal, app));
             Throwable cause = fatal.join();
             spec.commandLine()

@@ -40,7 +40,7 @@ public final class RolloutDescriptions {
             case RECONFIGURE ->
                 (p.returnsToLastGood() ? "the return to the last good configuration of " : "the reconfiguration of ")
                         + p.cluster();
-            case BACKUP -> "the backup of " + p.cluster();
+            case BACKUP -> (p.options().verify() ? "the drill of the backup of " : "the backup of ") + p.cluster();
             case RESTART -> "the restart of " + p.cluster();
             case RESTORE ->
                 p.rejoins()

@@ -33,7 +33,7 @@ public record ClusterActivity(boolean busy, Optional<Change> change) {
     public static final Duration WATCH = Duration.ofHours(1);
 
     /** These can take hours, while the nodes serve as usual. */
-    private static final Set<Phase> BACKGROUND = EnumSet.of(Phase.PREPARE_COPY, Phase.COPY, Phase.CLEANUP);
+    private static final Set<Phase> BACKGROUND = EnumSet.of(Phase.PREPARE_COPY, Phase.COPY, Phase.DRILL, Phase.CLEANUP);
 
     /** A rollout, and when it last worked on the product. */
     public record Change(RolloutState rollout, Instant at) {

@@ -337,6 +337,9 @@ public sealed interface Entry {
         /** The request id prefix of notifications about a script that is not running, followed by {@code EVENT/CODE/NAME/UNIQUE}. */
         public static final String SCRIPT = "script/";
 
+        /** The request id prefix of notifications about the copies of backups, followed by {@code CODE/UNIQUE}. */
+        public static final String COPIES = "copies/";
+
         /** An announcement by an operator or a script. */
         public Announced(String requestId, String cluster, String text, Instant at) {
             this(requestId, cluster, text, at, Optional.empty());

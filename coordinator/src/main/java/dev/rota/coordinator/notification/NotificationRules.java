@@ -204,6 +204,18 @@ public final class NotificationRules {
                         e.at(),
                         "rota run list " + parts[3]));
             }
+            if (e.requestId().startsWith(Entry.Announced.COPIES)) {
+                return List.of(new Notification(
+                        new NotificationId(index, 1),
+                        NotificationKind.HELD,
+                        e.requestId().split("/", -1)[1],
+                        clusters,
+                        "",
+                        "",
+                        e.text(),
+                        e.at(),
+                        "rota doctor " + e.cluster()));
+            }
             if (e.requestId().startsWith(Entry.Announced.RELEASE)) {
                 return List.of(new Notification(
                         new NotificationId(index, 1),

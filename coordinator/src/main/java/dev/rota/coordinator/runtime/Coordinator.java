@@ -89,6 +89,7 @@ import dev.rota.coordinator.runtime.script.ScriptRunner;
 import dev.rota.coordinator.runtime.script.StandingScripts;
 import dev.rota.coordinator.runtime.script.StepPlanner;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -491,6 +492,11 @@ public final class Coordinator implements AutoCloseable {
     /** The status of agents. */
     public AgentRegistry agents() {
         return observation.agents;
+    }
+
+    /** The id of the data directory of the agent that has last connected as this node. */
+    public Optional<String> agentInstance(String node) {
+        return observation.nodes.instance(node);
     }
 
     /** Receives the messages of agents. */

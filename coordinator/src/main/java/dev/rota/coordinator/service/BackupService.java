@@ -4,7 +4,9 @@ import com.google.common.collect.Maps;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.runtime.agents.ClusterDrills;
 import dev.rota.coordinator.runtime.agents.CopyMonitor;
+import dev.rota.coordinator.runtime.agents.CopyStatus;
 import dev.rota.coordinator.runtime.agents.ReplacedDataReports;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -14,8 +16,8 @@ import dev.rota.wire.agent.v1.Backup;
 import dev.rota.wire.operator.v1.BackupList;
 import dev.rota.wire.operator.v1.ListBackupsRequest;
 import dev.rota.wire.operator.v1.NodeBackup;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,7 +70,7 @@ public final class BackupService {
                         List<String> nodes = clusterOf.keySet().stream()
                                 .filter(node -> cluster.equals(clusterOf.get(node)))
                                 .toList();
-                        lists = lists.thenCombine(copies.list(cluster, nodes), (all, more) -> {
+                        lists = lists.thenCombine(copies.listChecked(cluster, nodes), (all, more) -> {
                             all.putAll(more);
                             return all;
                         });
@@ -79,7 +81,7 @@ public final class BackupService {
 
     private BackupList view(Map<String, String> clusterOf, SortedMap<String, dev.rota.wire.agent.v1.BackupList> lists) {
         BackupList.Builder all = BackupList.newBuilder();
-        List<String> problems = new ArrayList<>();
+        Set<String> problems = new LinkedHashSet<>();
         clusterOf.forEach((node, cluster) -> {
             var list = lists.get(node);
             if (list == null) {
@@ -97,13 +99,17 @@ public final class BackupService {
                 if (!list.getRepositoryProblem().isEmpty()) {
                     problems.add(node + " cannot list its copies: " + list.getRepositoryProblem());
                 }
+                copies.status(cluster, node)
+                        .flatMap(CopyStatus::problem)
+                        .filter(CopyStatus.Trouble::lost)
+                        .ifPresent(trouble -> problems.add(trouble.sentence()));
                 list.getProblemsList().forEach(p -> problems.add(node + ": " + p));
             }
         });
-        clusterOf.values().stream()
-                .distinct()
-                .forEach(cluster -> all.addAllReplaced(ReplacedDataReports.of(
-                        cluster, Maps.filterKeys(lists, node -> cluster.equals(clusterOf.get(node))))));
+        for (String cluster : new LinkedHashSet<>(clusterOf.values())) {
+            var own = Maps.filterKeys(lists, node -> cluster.equals(clusterOf.get(node)));
+            all.addAllReplaced(ReplacedDataReports.of(cluster, own)).addAllDrills(ClusterDrills.of(cluster, own));
+        }
         return all.addAllProblems(problems).build();
     }
 

@@ -196,6 +196,7 @@ public final class DoctorService {
             members.all().forEach(c -> outOfStep(c).ifPresent(b::addProblems));
             failover.voters().ifPresent(f -> b.addProblems(problem(f)));
             b.addAllProblems(notifications.problems());
+            copies.coordinator().ifPresent(b::addWarnings);
         }
         return b.build();
     }

@@ -15,6 +15,7 @@ import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.Requests;
 import dev.rota.internal.ReplacedFacts;
+import dev.rota.wire.agent.v1.ListBackups;
 import dev.rota.wire.agent.v1.ReplacedDataResult;
 import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.ReplacedData;
@@ -110,7 +111,7 @@ public final class ReplacedDataService {
     /** The doctor's problem for each copy that nobody has agreed to lose, the complete one first. */
     CompletableFuture<List<Problem>> problems(Inventory.Cluster cluster) {
         return gate.respond(
-                queries.backups(cluster.nodeNames(), ""),
+                queries.backups(cluster.nodeNames(), ListBackups.getDefaultInstance()),
                 lists -> ReplacedDataReports.of(cluster.name(), lists).stream()
                         .filter(ReplacedData::getUntilDiscarded)
                         .collect(Collectors.groupingBy(

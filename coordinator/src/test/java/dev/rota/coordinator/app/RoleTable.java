@@ -37,6 +37,7 @@ final class RoleTable {
     AgentLink/Connect                - - - x - -  -
     AgentLink/FetchArtifact          - - - x x -  -
     AgentLink/Identify               - - - x - -  -
+    NodeReturn/BringBack             - - - x - -  -    audited
     Audit/ListAuditEvents            x x x - - -  own
     AuthoritySharing/GetAuthorityKey - - - - x -  -
     Enrollment/Enroll                x x x x x x  any  audited

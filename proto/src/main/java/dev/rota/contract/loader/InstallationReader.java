@@ -12,6 +12,7 @@ import dev.rota.contract.yaml.YamlNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads the keys of {@link Installation}. */
 final class InstallationReader {
@@ -39,7 +40,15 @@ final class InstallationReader {
                 root.get("releases")
                         .map(n -> PublicationReader.read(n.map(), templates))
                         .orElse(Publication.NONE),
-                root.get("configuration").map(this::configuration));
+                root.get("configuration").map(this::configuration),
+                root.get("setup").map(this::setup).orElse(new Installation.Setup(Optional.empty(), Optional.empty())));
+    }
+
+    private Installation.Setup setup(YamlNode node) {
+        YamlMap map = node.map();
+        map.allowOnly("list", "prepare");
+        return new Installation.Setup(
+                map.get("list").map(requests::command), map.get("prepare").map(requests::command));
     }
 
     private Installation.SecretFile secretFile(YamlNode node) {

@@ -88,6 +88,7 @@ final class RecipeReader {
             "error_log",
             "hot_fixes",
             "merge",
+            "setup",
             "needless");
 
     /** Examples for the error message about a missing key. */

@@ -39,7 +39,9 @@ public enum Phase {
     /** Records the node's setup for the copy of its backup, and tests a repository that is required. */
     PREPARE_COPY("prepare-copy"),
     /** Copies the rollout's backups to the cluster's repository, once the service is back. */
-    COPY("copy");
+    COPY("copy"),
+    /** Restores the newest backup in a sandbox, and tests the product there. */
+    DRILL("drill");
 
     private final String label;
 
@@ -64,7 +66,12 @@ public enum Phase {
 
     /** Whether its steps concern the copy of a backup. No recipe defines such a phase. */
     public boolean copies() {
-        return this == PREPARE_COPY || this == COPY;
+        return this == PREPARE_COPY || transfers();
+    }
+
+    /** Whether its steps move a whole backup while the product serves. They may take hours, and an abort ends them at once. */
+    public boolean transfers() {
+        return this == COPY || this == DRILL;
     }
 
     public static Optional<Phase> of(String label) {

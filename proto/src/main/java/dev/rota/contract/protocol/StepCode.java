@@ -61,7 +61,9 @@ public enum StepCode {
     /** The product's edited configuration did not pass its validation. */
     CONFIGURATION_INVALID,
     /** A backup could not be copied to its repository, or fetched from there. */
-    COPY_FAILED;
+    COPY_FAILED,
+    /** A backup could not be restored in a drill, or the product did not work on it. */
+    DRILL_FAILED;
 
     /** The code with that name; empty for one that only a newer agent knows. */
     public static Optional<StepCode> of(String name) {
@@ -99,7 +101,8 @@ public enum StepCode {
                     INTERNAL,
                     ABORTED,
                     CONFIGURATION_INVALID,
-                    COPY_FAILED -> false;
+                    COPY_FAILED,
+                    DRILL_FAILED -> false;
         };
     }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param merge returns what the running product lacks from replaced data
  * @param secrets where the product keeps secrets that the agent must redact
  * @param rehearsal tries an upgrade on a copy of the installation
+ * @param setup what an empty host needs besides the backup
  */
 public record Installation(
         String installed,
@@ -28,7 +29,16 @@ public record Installation(
         List<SecretFile> secrets,
         Optional<RehearsalSpec> rehearsal,
         Publication releases,
-        Optional<Configuration> configuration) {
+        Optional<Configuration> configuration,
+        Setup setup) {
+    /**
+     * The commands that bring an installation to an empty host.
+     *
+     * @param list prints what it needs, while the product runs
+     * @param prepare makes the new host ready for the restore, as root
+     */
+    public record Setup(Optional<Work.Run> list, Optional<Work.Run> prepare) {}
+
     /**
      * A file on the node that holds secrets.
      *

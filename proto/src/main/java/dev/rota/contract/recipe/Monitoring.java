@@ -57,7 +57,8 @@ public record Monitoring(
      * @param when the parameters of the nodes on which users log in
      * @param renew the age at which the account is created again
      */
-    public record TestAccountCommands(String test, Work.Run create, Work.Run remove, Map<String, String> when, Optional<Duration> renew)
+    public record TestAccountCommands(
+            String test, Work.Run create, Work.Run remove, Map<String, String> when, Optional<Duration> renew)
             implements Conditional {}
 
     /** The product's log, and the pattern of an error in it. The pattern's groups describe the error. */

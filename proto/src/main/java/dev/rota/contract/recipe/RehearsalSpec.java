@@ -39,7 +39,13 @@ public record RehearsalSpec(
         /** Lists what the installation has, as {@code NAME} or {@code NAME=COUNT}. */
         CENSUS(Phase.CHECK),
         /** Lists the errors in the product's log. */
-        ERRORS(Phase.CHECK);
+        ERRORS(Phase.CHECK),
+        /** In a drill, instead of {@link #BACKUP}: makes the copy from a stored backup, which is unpacked in {@code ${backup.dir}/saved}. */
+        DRILL(Phase.BACKUP),
+        /** In a drill: logs in with the test account. */
+        LOGIN(Phase.VERIFY),
+        /** In a drill: lists the recipe's census of production, taken on the copy. */
+        RECOUNT(Phase.CHECK);
 
         private final Phase phase;
 
@@ -54,12 +60,12 @@ public record RehearsalSpec(
 
         /** Whether its commands print a listing. */
         public boolean lists() {
-            return this == SCHEMA || this == ROWS || this == CENSUS || this == ERRORS;
+            return this == SCHEMA || this == ROWS || this == CENSUS || this == ERRORS || this == RECOUNT;
         }
 
         /** Whether it runs in the sandbox. */
         public boolean isolated() {
-            return this != STAGE && this != BACKUP;
+            return this != STAGE && this != BACKUP && this != DRILL;
         }
     }
 

@@ -135,8 +135,8 @@ public final class YamlNode {
     public Duration duration(Duration min, Duration max) {
         return text().flatMap(Units::duration)
                 .filter(d -> d.compareTo(min) >= 0 && d.compareTo(max) <= 0)
-                .or(() -> expected("a duration (a whole number with ms, s, m, h or d) from " + Units.format(min) + " to "
-                        + Units.format(max)))
+                .or(() -> expected("a duration (a whole number with ms, s, m, h or d) from " + Units.format(min)
+                        + " to " + Units.format(max)))
                 .orElse(min);
     }
 

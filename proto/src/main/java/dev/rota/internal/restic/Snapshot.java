@@ -1,5 +1,6 @@
 package dev.rota.internal.restic;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.time.Instant;
@@ -10,18 +11,16 @@ import java.util.TreeMap;
 /**
  * One of Rota's snapshots in a restic repository.
  *
- * @param tags those of the form {@code NAME=VALUE}
+ * @param tags the value of each {@code NAME=VALUE}; empty for a plain name
  */
 public record Snapshot(String id, Instant time, String host, Map<String, String> tags) {
     private static final int SHORT_ID = 8;
 
     static Snapshot of(JsonObject json) {
         Map<String, String> tags = new TreeMap<>();
-        for (JsonElement tag : json.getAsJsonArray("tags")) {
+        for (JsonElement tag : json.has("tags") ? json.getAsJsonArray("tags") : new JsonArray()) {
             String[] parts = tag.getAsString().split("=", 2);
-            if (parts.length == 2) {
-                tags.put(parts[0], parts[1]);
-            }
+            tags.put(parts[0], parts.length == 2 ? parts[1] : "");
         }
         String host = json.has("hostname") ? json.get("hostname").getAsString() : "";
         return new Snapshot(

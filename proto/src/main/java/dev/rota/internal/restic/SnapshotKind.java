@@ -12,6 +12,12 @@ public enum SnapshotKind {
     NODE,
     COORDINATOR;
 
+    /** Tags a coordinator's backup with "yes" if other coordinators can replace it. */
+    public static final String HAS_PEERS = "peers";
+
+    /** Tags a coordinator's backup with "yes" if all its nodes are on one host, and no operator has put the rollouts on hold. */
+    public static final String SINGLE_SERVER = "single";
+
     private static final String KIND = "kind";
 
     private String label() {

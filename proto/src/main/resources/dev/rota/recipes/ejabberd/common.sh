@@ -58,6 +58,9 @@ as_user() (
       # Macros may hold passwords, which do not belong in arguments. The others must not affect a program that still runs as root.
       case $variable in EJABBERD_MACRO_*) export "${variable?}" ;; *) set -- "$variable" "$@" ;; esac
     done <"$environment"
+  elif [ -n "$ROTA_USER" ]; then
+    # Erlang does not start without it.
+    set -- "HOME=$(getent passwd "$ROTA_USER" | cut -d : -f 6)" "$@"
   fi
   set -- env "$@"
   user=${ROTA_USER:-${undiscovered_user:-root}}

@@ -1,8 +1,8 @@
 # shellcheck shell=sh
 # Rehearses an upgrade on a copy of the node: sh rehearsal COMMAND SCRATCH [ARGUMENT]...
-#   Outside the sandbox   possible | backup DIRECTORY
+#   Outside the sandbox   possible | backup DIRECTORY | drill BACKUP
 #   Inside the sandbox    restore DIRECTORY | schema | migrate SQL VERSION | start VERSION | verify VERSION | stop
-#                         previous VERSION | rows | census | errors | mixed VERSION
+#                         previous VERSION | rows | census | errors | mixed VERSION | login CLIENT PARTNER LOGIN | recount CENSUS
 # Each release is unpacked in SCRATCH/releases/VERSION. Inside, the configuration, spool, log and SQLite directories are scratch ones.
 # The copy has the node's name, which may resolve to another host. It therefore takes its requests from files, not over the network.
 set -eu
@@ -49,6 +49,14 @@ backup() {
   sh "$ROTA_BACKUP" collect "$1" yes
   sql describe
   describe
+}
+
+# The files must all come from the backup, so only production's directories are kept.
+drill() {
+  mv "$1/saved" "$1/content"
+  sql describe
+  describe
+  described replaced | sed 's/^/./' | tar --create --no-recursion --verbatim-files-from --files-from - >"$ROTA_STATE/rehearsal-files.tar"
 }
 
 # Records how the node runs, and saves the files that its configuration names in the directories that the sandbox replaces.
@@ -127,15 +135,16 @@ restore_files() {
   cp -a "$1/conf/." "$ROTA_CONFIG/"
   [ -z "$(described redis)" ] || replace_setting "$uses_redis" mnesia
   [ -z "$(described sql_verify)" ] || replace_setting "$verifies_sql" false
-  mv "$1/rota.backup" "$ROTA_SPOOL/"
+  # A backup after the stop has the files of the database instead of a dump.
+  if [ -d "$1/mnesia" ]; then mv "$1/mnesia"/* "$ROTA_SPOOL/"; else mv "$1/rota.backup" "$ROTA_SPOOL/"; fi
   give_to_user "$ROTA_CONFIG/"
   described replaced | while IFS= read -r directory; do give_to_user "$directory/"; done
 }
 
 restore() {
   restore_files "$1"
-  offline "$ROTA_BACKUP_ERL" Command=restore "File=$ROTA_SPOOL/rota.backup"
-  sql load "$1/node/sql"
+  [ -d "$1/mnesia" ] || offline "$ROTA_BACKUP_ERL" Command=restore "File=$ROTA_SPOOL/rota.backup"
+  ROTA_MESSAGES_DIR=$1/messages sql load "$1/node/sql"
 }
 
 schema() {
@@ -288,6 +297,18 @@ census() {
   results passed | sed 's/^/working /'
 }
 
+login() {
+  preamble=$1 parts=$2
+  failures=$(ask_copy "$3" "Account=$ROTA_TEST_ACCOUNT" "Password=$ROTA_TEST_PASSWORD")
+  # Only a whole failure counts: the single features may fail in production too, and need services that the copy cannot reach.
+  printf '%s\n' "$failures"
+}
+
+recount() {
+  preamble=$ROTA_WRITTEN_ERL
+  ask_copy "$1" "Ignored=$ROTA_IGNORED_TABLES"
+}
+
 # A line for each error or unexpected message of either node, without terms and addresses, which may be users' data.
 logged() {
   uncoloured "$scratch"/console-*.log | awk '
@@ -354,6 +375,6 @@ migrate() {
 }
 
 case $command in
-  possible | backup | restore | schema | migrate | start | verify | stop | previous | rows | census | errors | mixed) "$command" "$@" ;;
+  possible | backup | restore | schema | migrate | start | verify | stop | previous | rows | census | errors | mixed | drill | login | recount) "$command" "$@" ;;
   *) fail "unknown command $command" ;;
 esac

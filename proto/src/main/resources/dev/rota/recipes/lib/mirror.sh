@@ -5,6 +5,7 @@
 # The caller defines fail, and sets scratch to ${rehearsal.dir}.
 #   mirror PATH [EXCLUDED]...   copies a directory or a file, if it exists. Excluded directories stay empty
 #   mirror_empty DIRECTORY      an empty directory with the same owner, mode and ACL
+#   mirror_saved SAVED PATH     in the stage `drill`: moves a directory of the backup there, if it has one. PATH must be excluded or new
 #   mirror_entry PATH           copies an entry of a directory that is mirrored as empty; if it is a link, also what it leads to
 
 mirror() (
@@ -22,6 +23,13 @@ mirror_empty() (
   source=$(readlink -e -- "$1") || exit 1
   mirror_locate "$source"
   mirror_directory "$source" "$location" || fail "cannot create the copy of $source"
+)
+
+mirror_saved() (
+  mirror_empty "$2" || exit 1
+  [ -d "$1" ] && [ -d "$2" ] || exit 0
+  mirror_locate "$(readlink -e -- "$2")"
+  mv -T -- "$1" "$location" || fail "cannot put the backup of $2 in place"
 )
 
 mirror_entry() (

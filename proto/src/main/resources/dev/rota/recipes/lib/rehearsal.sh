@@ -18,6 +18,7 @@
 #   rehearsal_sql                    database_sql, as the same role
 #   rehearsal_schema [STORE]         prints the listing for `schema`. STORE defaults to the type and the name of the database
 #   rehearsal_rows [IGNORED]         prints the listing for `rows`, without the tables whose lower-case names match the regular expression
+#   rehearsal_census SCRIPT KIND     for `recount`: runs the recipe's census script, whose arguments are KIND, the database and a secret
 # Anywhere:
 #   rehearsal_left_out NAME TEXT     adds a line to the report
 #
@@ -107,6 +108,15 @@ rehearsal_load() (
 )
 
 rehearsal_sql() (use_copy && database_sql)
+
+rehearsal_census() (
+  use_copy
+  # shellcheck disable=SC2034 # keeps the script from defining the connection again
+  census=$1 ROTA_DATABASE_LIB=/dev/null
+  set -- "$2" "$database" ''
+  # shellcheck source=/dev/null
+  . "$census"
+)
 
 rehearsal_schema() (
   use_copy

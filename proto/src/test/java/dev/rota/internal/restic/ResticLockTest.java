@@ -1,6 +1,7 @@
 package dev.rota.internal.restic;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonParser;
@@ -62,14 +63,14 @@ class ResticLockTest {
         Path data = Files.createDirectory(directory.resolve("data"));
         Files.writeString(data.resolve("file"), "content");
         var unused = restic.backup(data, Map.of(), bytes -> {});
-        List<Snapshot> old = restic.snapshots(Duration.ofMinutes(1));
+        List<Snapshot> old = restic.snapshots(Duration.ofMinutes(1)).all();
         File locks = repository.resolve("locks").toFile();
 
         Process backup = start(repository, "backup", "--stdin");
         try {
             // This exceeds the pipe, so restic has locked the repository when it returns.
             backup.getOutputStream().write(new byte[2 << 20]);
-            assertThat(restic.forget(old)).isFalse();
+            assertThatThrownBy(() -> restic.forget(old, Duration.ZERO)).hasMessageContaining("is locked");
             assertThat(locks.list()).hasSize(1);
         } finally {
             backup.toHandle().destroyForcibly();
@@ -77,7 +78,7 @@ class ResticLockTest {
         }
 
         assertThat(locks.list()).hasSize(1);
-        assertThat(restic.forget(old)).isTrue();
+        restic.forget(old, Duration.ZERO);
         assertThat(locks.list()).isEmpty();
     }
 

@@ -1,5 +1,4 @@
 package dev.rota.agent.action.account;
-import java.time.Instant;
 
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.DataLayout;
@@ -24,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +135,19 @@ public final class TestAccount {
         var unused = remove(name, false);
     }
 
+    /** Why no login can be tested on a backup of that time; empty if one can. */
+    public static Optional<String> whyNotIn(StepContext context, Instant backup) throws IOException {
+        if (test(context.recipe())
+                .filter(test -> test.appliesTo(context.values().asMap()))
+                .isEmpty()) {
+            return Optional.of("the node has no test account");
+        }
+        Path stored = context.places().testAccount();
+        boolean newer = Files.exists(stored)
+                && Files.getLastModifiedTime(stored).toInstant().isAfter(backup);
+        return newer ? Optional.of("the test account is newer than the backup") : Optional.empty();
+    }
+
     /** Call it before a restore. A backup that is older than the account does not contain it. */
     public static void beforeRestore(DataLayout places, Path backup) throws IOException {
         if (!Files.exists(places.testAccount())) {
@@ -171,7 +184,9 @@ public final class TestAccount {
                 .flatMap(TestAccountCommands::renew)
                 .map(context.clock().instant()::minus);
         try {
-            if (oldest.isPresent() && Files.exists(stored) && Files.getLastModifiedTime(stored).toInstant().isBefore(oldest.get())) {
+            if (oldest.isPresent()
+                    && Files.exists(stored)
+                    && Files.getLastModifiedTime(stored).toInstant().isBefore(oldest.get())) {
                 mayBeLost(context.places());
             }
         } catch (IOException e) {

@@ -23,9 +23,9 @@ public final class ArchiveTrees {
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveTrees.class);
 
     /** In a tree: one directory for each archive, named like it. */
-    private static final String ARCHIVES = "archives";
+    public static final String ARCHIVES = "archives";
     /** In a tree: the other files of the backup's directory. */
-    private static final String FILES = "files";
+    public static final String FILES = "files";
     /** Where a restore unpacks. */
     private static final String SCRATCH = "restored";
 

@@ -8,6 +8,7 @@ import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.host.ComposeFailure;
 import dev.rota.agent.action.compose.host.Docker;
+import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.host.ServiceRecords;
@@ -24,24 +25,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What another host needs to create a service's containers: the project's files, and records that make it look as if the operator had
  * run {@code docker compose down} and pruned the images. A restore then creates the containers as they were.
  *
  * @param files the Compose files, and the files and read-only directories that the containers get from the host
+ * @param data the directories that the containers write to
  * @param records their content, by their path
  */
-public record ProjectSetup(List<Path> files, Map<Path, String> records) {
+public record ProjectSetup(List<Path> files, List<Path> data, Map<Path, String> records) {
+    /** The images of the services that run beside those which Rota stops, such as a proxy, or a database that is dumped. */
+    private static final String OTHER_IMAGES = "other-images";
+
     /** Inspects the running service. */
     public static ProjectSetup of(StepContext context, Deadline deadline) throws IOException, InterruptedException {
-        Map<String, String> variables = context.environment();
         try {
-            return of(new ManagedService(
-                    new ServiceSettings(variables),
-                    new Programs(variables, deadline),
-                    new Printer(line -> {}, line -> {})));
+            return of(service(context, deadline));
         } catch (ComposeFailure e) {
             throw checked(e);
         }
@@ -64,17 +67,72 @@ public record ProjectSetup(List<Path> files, Map<Path, String> records) {
         }
         Set<String> services = only(service.stopped(), service.servicesWithContainer());
         records.put(own.path(STARTED), String.join("\n", only(service.activeServices(), services)) + "\n");
-        records.put(
-                own.path(LAST_IMAGES),
-                services.stream()
-                        .flatMap(name -> service
-                                .usedImage(name)
-                                .map(image -> PinnedImage.of(
-                                        name, image, service.container(name).reference()))
-                                .stream())
-                        .map(image -> image.line() + "\n")
-                        .collect(Collectors.joining()));
-        return new ProjectSetup(files, records);
+        records.put(own.path(LAST_IMAGES), images(service, services));
+        Set<String> others = new TreeSet<>(service.activeServices());
+        others.removeAll(services);
+        records.put(own.path(OTHER_IMAGES), images(service, others));
+        Set<String> writers = new TreeSet<>(services);
+        writers.addAll(service.graph().usedBy(services));
+        ServiceMounts mounts = new ServiceMounts(service);
+        List<Path> skipped = mounts.skipped();
+        List<Path> data = service.mounts(service.containers(only(writers, service.servicesWithContainer()))).stream()
+                .filter(mount ->
+                        mount.kind() == HostMount.Kind.BIND && mount.writable() && !MountRules.isSystem(mount.source()))
+                .map(HostMount::source)
+                .filter(source -> Files.isDirectory(source) && !skipped.contains(HostFiles.real(source)))
+                .toList();
+        return new ProjectSetup(files, data, records);
+    }
+
+    private static String images(ManagedService service, Set<String> services) {
+        return services.stream()
+                .flatMap(name -> service
+                        .usedImage(name)
+                        .map(image -> PinnedImage.of(
+                                name, image, service.container(name).reference()))
+                        .stream())
+                .map(image -> image.line() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * Starts services that ran on the lost host and that Rota does not stop or start itself.
+     *
+     * @param all otherwise only those that the application uses
+     */
+    public static void startOthers(StepContext context, boolean all, Deadline deadline)
+            throws IOException, InterruptedException {
+        ManagedService service = service(context, deadline);
+        try {
+            Set<String> others = PinnedImage.read(service.records(), OTHER_IMAGES).stream()
+                    .map(PinnedImage::service)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            if (!all) {
+                others.retainAll(service.graph()
+                        .usedBy(PinnedImage.read(service.records(), LAST_IMAGES).stream()
+                                .map(PinnedImage::service)
+                                .toList()));
+            }
+            if (!others.isEmpty()) {
+                // With --no-deps, older releases of Compose record another configuration, and the next "up" replaces
+                // the container.
+                Stream<String> up = Stream.of("up", "--detach", "--no-recreate", "--no-deps=" + !all);
+                Programs.Answer answer = service.change(
+                        others, Stream.concat(up, others.stream()).toList());
+                if (!answer.succeeded()) {
+                    throw new IOException(
+                            "Compose cannot start " + String.join(", ", others) + ": " + answer.lastLine());
+                }
+            }
+        } catch (ComposeFailure e) {
+            throw checked(e);
+        }
+    }
+
+    private static ManagedService service(StepContext context, Deadline deadline) {
+        Map<String, String> variables = context.environment();
+        return new ManagedService(
+                new ServiceSettings(variables), new Programs(variables, deadline), new Printer(line -> {}, line -> {}));
     }
 
     /**
@@ -98,6 +156,15 @@ public record ProjectSetup(List<Path> files, Map<Path, String> records) {
                                 docker.imageId(image.digest()).orElse(image.id()));
                     } else if (docker.image(image.id()).isEmpty()) {
                         missing.add(image.reference());
+                    }
+                }
+                for (PinnedImage image : PinnedImage.read(records, OTHER_IMAGES)) {
+                    // The tag may have moved since, to a release that cannot read the backup.
+                    if (image.canBePulled() && docker.image(image.reference()).isEmpty()) {
+                        docker.provide(image.digest());
+                        if (!image.reference().contains("@")) {
+                            docker.tag(image.digest(), image.reference());
+                        }
                     }
                 }
             } catch (ComposeFailure e) {

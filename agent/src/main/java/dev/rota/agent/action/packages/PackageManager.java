@@ -11,6 +11,7 @@ import dev.rota.contract.artifact.ArtifactFormat;
 import dev.rota.contract.protocol.StepCode;
 import dev.rota.contract.version.Version;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -67,6 +68,29 @@ public final class PackageManager {
             }
         }
         throw notInstalled(name);
+    }
+
+    /** The manager of this host's packages. */
+    public static PackageManager ofHost(Deadline deadline) {
+        return new PackageManager(
+                Files.exists(Path.of("/var/lib/dpkg/status")) ? ArtifactFormat.DEB : ArtifactFormat.RPM, deadline);
+    }
+
+    /** The packages that have installed these files. */
+    public List<String> owners(Collection<Path> files) throws ActionFailure, IOException, InterruptedException {
+        return firstColumn(run("find the packages of files", List.of("owners"), files));
+    }
+
+    /** Whether a file is as a package has installed it; empty if no package has a digest of it. */
+    public Optional<Boolean> isUntouched(Path file) throws ActionFailure, IOException, InterruptedException {
+        return firstColumn(run("compare " + file + " with its package", List.of("untouched"), List.of(file))).stream()
+                .findFirst()
+                .map("yes"::equals);
+    }
+
+    /** Installs packages from the repositories, and starts none of their services. A spec may also be a plain name. */
+    public void provide(Collection<String> specs) throws ActionFailure, IOException, InterruptedException {
+        run("install " + String.join(" ", specs), List.of("provide"), specs);
     }
 
     private static ActionFailure notInstalled(String name) {

@@ -1,6 +1,5 @@
 package dev.rota.agent.job.rehearsal;
 
-import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.TemplateExpander;
 import dev.rota.agent.exec.WorkerProcess;
@@ -13,7 +12,6 @@ import dev.rota.agent.job.ContextFactory;
 import dev.rota.agent.secret.KnownSecrets;
 import dev.rota.agent.secret.MessageRedactor;
 import dev.rota.contract.loader.Recipes;
-import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.StepCode;
 import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.recipe.RehearsalSpec.Stage;
@@ -56,7 +54,7 @@ public final class RehearsalRun {
 
     private final Rehearse order;
     private final ContextFactory contexts;
-    private final ArtifactSource source;
+    private final Experiment experiment;
     private final RehearsalSettings settings;
     private final RehearsalListener listener;
     private final RehearsalResult.Builder result = RehearsalResult.newBuilder();
@@ -70,9 +68,18 @@ public final class RehearsalRun {
             ArtifactSource source,
             RehearsalSettings settings,
             RehearsalListener listener) {
+        this(order, contexts, new Experiment.Upgrade(contexts, source), settings, listener);
+    }
+
+    RehearsalRun(
+            Rehearse order,
+            ContextFactory contexts,
+            Experiment experiment,
+            RehearsalSettings settings,
+            RehearsalListener listener) {
         this.order = order;
         this.contexts = contexts;
-        this.source = source;
+        this.experiment = experiment;
         this.settings = settings;
         this.listener = listener;
     }
@@ -187,8 +194,7 @@ public final class RehearsalRun {
         }
         requireSandbox(scratch, supervisor);
         contexts.discover(false).ifPresent(why -> LOG.warn("rehearsing with the stored parameters: {}", why));
-        HopPreparation preparation = new HopPreparation(scratch, contexts);
-        List<RunStep> hops = preparation.prepare(order);
+        List<RunStep> hops = new HopPreparation(scratch, contexts).prepare(order);
         WorkerSetup setup = new WorkerSetup(
                 recipe,
                 contexts.user().name(),
@@ -199,15 +205,7 @@ public final class RehearsalRun {
         List<String> worker = WorkerProcess.command(StageWorker.class);
         try (WorkerConnection outside = new WorkerConnection(supervisor.launch(worker, false), setup)) {
             stages.checkNeeds(outside, hops.get(0));
-            for (RunStep hop : hops) {
-                stages.announce(Stage.STAGE.label(), hop.getId().getAttempt(), "fetch artifact");
-                try {
-                    preparation.fetch(hop, source, budget);
-                } catch (ActionFailure e) {
-                    throw RehearsalFailure.failed(e.code().name(), e.message()).causedBy(e);
-                }
-            }
-            stages.copy(outside, hops);
+            experiment.prepare(stages, outside, hops, scratch, budget);
         }
         stages.announce(Stage.RESTORE.label(), 0, "test the isolation");
         try (IsolationProbe probe = new IsolationProbe()) {
@@ -225,11 +223,7 @@ public final class RehearsalRun {
                         .lines()
                         .filter(line -> line.contains(" in the sandbox"))
                         .forEach(result::addLeftOut);
-                stages.upgrade(
-                        inside,
-                        hops,
-                        contexts.recipe().clustering().dataShared()
-                                || contexts.recipe().phases().containsKey(Phase.JOIN));
+                experiment.run(stages, inside, hops);
             }
         }
     }

@@ -206,7 +206,7 @@ final class StageSequence {
     }
 
     /** Runs a stage if the recipe has it, and passes its duration on if it succeeds. Returns its facts. */
-    private Map<String, String> run(WorkerConnection worker, Stage stage, RunStep hop, LongConsumer milliseconds)
+    Map<String, String> run(WorkerConnection worker, Stage stage, RunStep hop, LongConsumer milliseconds)
             throws RehearsalFailure, InterruptedException {
         if (!section.stages().containsKey(stage)) {
             return Map.of();

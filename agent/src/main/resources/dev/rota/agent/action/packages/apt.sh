@@ -12,6 +12,37 @@ op_installed() {
                 ($5 == "ok" && $6 == "installed" ? "complete" : "incomplete"), ($4 == "hold" ? "held" : "free"), $7 + 0 }'
 }
 
+# With a merged /usr, dpkg may know a file by either path.
+op_owners() {
+    local file
+    for file; do
+        file=$(readlink -m "$file")
+        { dpkg-query -S "$file" "${file#/usr}" 2> /dev/null || true; } | sed -nE 's/^([^ :,]+)(:[^ ]+)?: .*/rota: \1/p'
+    done
+}
+
+op_untouched() {
+    local digests
+    digests=$({
+        dpkg-query -W -f '${Conffiles}\n' | awk -v file="$1" '$1 == file { print $2 }'
+        awk -v file="$1" '$2 == file { print $1 }' /var/lib/ucf/hashfile 2> /dev/null || true
+    })
+    [ -z "$digests" ] || if [[ $digests == *"$(md5sum < "$1" | cut -c 1-32)"* ]]; then result yes; else result no; fi
+}
+
+# A version from backports needs its dependencies from there too. apt gives dpkg a PATH of its own.
+install_from_repositories() {
+    local spec suite
+    op_refresh
+    guarded dpkg --force-confold --configure --pending
+    for spec; do
+        suite=
+        apt-get --simulate --allow-downgrades install "$spec" > /dev/null 2>&1 ||
+            suite=$(apt-cache madison "${spec%%=*}" | awk -v version="${spec#*=}" '$3 == version && $6 ~ /^[a-z].*\// && !found++ { sub(/\/.*/, "", $6); print $6 }')
+        guarded apt-get -q -y -o "DPkg::Path=$state/guard:$PATH" -o Dpkg::Options::=--force-confold --allow-downgrades ${suite:+-t "$suite"} install "$spec"
+    done
+}
+
 op_automatic() { apt-mark "${offline[@]}" showauto "$@" | sed 's/^/rota: /'; }
 
 op_inspect() {

@@ -55,6 +55,15 @@ op_installed() {
         END { for (name in count) print "rota:", name, found[name], (count[name] == 1 ? "complete" : "incomplete"), (held[name] ? "held" : "free"), size[name] }' <<< "$rows"
 }
 
+op_owners() { { rpm --query --file --queryformat 'rota: %{NAME}\n' "$@" 2> /dev/null || true; } | sed -n '/^rota: /p'; }
+
+op_untouched() {
+    rpm --query --file "$1" &> /dev/null || return 0
+    if { rpm --verify --file "$1" || true; } | awk -v file="$1" '$NF == file && $1 ~ /^..5/ { found = 1 } END { exit !found }'; then result no; else result yes; fi
+}
+
+install_from_repositories() { guarded dnf -y install "${@/=/-}"; }
+
 op_automatic() {
     run_dnf -q --disablerepo='*' repoquery --installed --qf '%{name} %{arch} %{reason}\n' "${@%:*}" |
         awk "$awk_library"' $NF ~ /[Dd]ependency$/ { print "rota:", id($1, $2) }'

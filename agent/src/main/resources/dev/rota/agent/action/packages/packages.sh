@@ -56,11 +56,15 @@ restore_units() {
 # The guard exists only in that command's environment, so a crash cannot leave it behind.
 guarded() { SYSTEMD_OFFLINE=1 PATH=$state/guard:$PATH "$@"; }
 
-# Settings that an interrupted installation saved are the original ones, and are not overwritten.
-save_settings() {
+create_guard() {
     local program
     mkdir -p "$state/guard"
     for program in invoke-rc.d service deb-systemd-invoke start-stop-daemon; do ln -sf /bin/true "$state/guard/$program"; done
+}
+
+# Settings that an interrupted installation saved are the original ones, and are not overwritten.
+save_settings() {
+    create_guard
     [ ! -d "$state/saved" ] || return 0
     rm -rf "$state/saving"
     mkdir "$state/saving"
@@ -97,6 +101,15 @@ require_still_stopped() {
     started=$(started_units)
     stop_restarted_units
     [ -z "$started" ] || fail "a maintainer script started $started; it has been stopped again"
+}
+
+op_provide() {
+    state=$(mktemp -d)
+    trap 'rm -r "$state"' EXIT
+    await_lock
+    create_guard
+    install_from_repositories "$@"
+    if has_systemd; then systemctl daemon-reload; fi
 }
 
 # op_install STATE NAMES REMOVALS OPTIONAL_REMOVALS AUTOMATIC FILE...

@@ -1,5 +1,4 @@
 package dev.rota.agent.action.account;
-import java.time.Duration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -147,7 +147,8 @@ class TestAccountTest {
         account.renew();
         assertThat(accounts.resolve("mine")).doesNotExist();
 
-        Files.setLastModifiedTime(contexts.places().testAccount(), FileTime.from(Instant.now().minus(Duration.ofDays(31))));
+        Files.setLastModifiedTime(
+                contexts.places().testAccount(), FileTime.from(Instant.now().minus(Duration.ofDays(31))));
         account.expire();
         account.renew();
         assertThat(accounts.resolve("mine")).exists();

@@ -101,7 +101,14 @@ public final class TokensCommand extends CommandGroup {
                     .build());
             java.util.List<String> coordinators = created.getCoordinatorsCount() > 0
                     ? created.getCoordinatorsList()
-                    : context().coordinators().stream().map(Address::toString).toList();
+                    : context().coordinators().stream()
+                            .map(Address::toString)
+                            .map(own -> isLoopback(own)
+                                            && !created.getOwnAddress().isEmpty()
+                                            && !isLoopback(created.getOwnAddress())
+                                    ? created.getOwnAddress()
+                                    : own)
+                            .toList();
             CreatedToken shown = created.toBuilder()
                     .setCommand(AccessView.joinCommand(created, coordinators, token))
                     .build();
@@ -110,6 +117,10 @@ public final class TokensCommand extends CommandGroup {
                 context().console().note(AccessView.joinHint(created));
             }
             return done;
+        }
+
+        private static boolean isLoopback(String address) {
+            return address.matches("(localhost|127\\.[\\d.]+|\\[::1]):\\d+");
         }
     }
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         header = "Back up a cluster.",
         description = "Take the recipe's backup on every node, and copy it to the cluster's repository if it has one."
                 + " If the backup needs a stop, the plan says so, and you are asked first.",
-        footer = {"  rota backup chat", "  rota backup wiki --yes"})
+        footer = {"  rota backup chat", "  rota backup wiki --yes", "  rota backup chat --verify"})
 public final class BackupCommand extends RemoteCommand {
     @Parameters(paramLabel = "CLUSTER", description = "The cluster.")
     String cluster = "";

@@ -12,9 +12,12 @@ import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
 import dev.rota.cli.view.rollout.ReplacedDataView;
 import dev.rota.internal.restic.Snapshot;
+import dev.rota.summary.Durations;
 import dev.rota.wire.operator.v1.BackupCopy;
+import dev.rota.wire.operator.v1.BackupDrill;
 import dev.rota.wire.operator.v1.BackupList;
 import dev.rota.wire.operator.v1.NodeBackup;
+import java.time.Duration;
 import java.util.List;
 
 /** Renders a table of backups, followed by any query problems. */
@@ -56,6 +59,7 @@ public final class BackupsView {
                 .map(BackupCopy::getRepository)
                 .distinct()
                 .forEach(repository -> copies(backups, repository, page, text));
+        drills(backups, page, text);
         ReplacedDataView.add(backups.getReplacedList(), List.of(), text);
         if (backups.getProblemsCount() > 0) {
             text.heading("Problems");
@@ -85,6 +89,34 @@ public final class BackupsView {
             }
         }
         text.heading("Copies in " + repository);
+        text.table(2, table);
+    }
+
+    private static void drills(BackupList backups, Page page, Text text) {
+        if (backups.getDrillsCount() == 0) {
+            return;
+        }
+        Table table = Table.of(
+                Column.left("CLUSTER"),
+                Column.left("DRILL"),
+                Column.left("RESULT"),
+                Column.left("BACKUP"),
+                Column.right("RESTORE"),
+                Column.folded("DETAILS", 24));
+        for (BackupDrill drill : backups.getDrillsList()) {
+            boolean failed = drill.getOutcome().equals("failed");
+            table.row(
+                    Cell.of(drill.getCluster()),
+                    Cell.of(TimeFormat.withAge(drill.getAt(), page)),
+                    failed ? Cell.of(drill.getOutcome(), Tone.BAD) : Cell.of(drill.getOutcome()),
+                    Cell.of(drill.getBackup()),
+                    Cell.of(
+                            drill.getRestoreMs() == 0
+                                    ? ""
+                                    : Durations.elapsed(Duration.ofMillis(drill.getRestoreMs()))),
+                    Cell.of(drill.getSentence()));
+        }
+        text.heading("Drills");
         text.table(2, table);
     }
 

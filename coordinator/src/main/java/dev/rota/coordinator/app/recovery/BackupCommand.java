@@ -93,7 +93,7 @@ public final class BackupCommand implements Callable<Integer> {
             if (repository.given()) {
                 repository.copy(
                         backup.at(out == null ? partial : target),
-                        config.copies(),
+                        config,
                         Digest.sha256(Roster.origin(backup.manifest().cluster()))
                                 .substring(0, 16),
                         keep.equals("all") ? 0 : Integer.parseInt(keep),

@@ -2,11 +2,14 @@ package dev.rota.coordinator.app.recovery;
 
 import static dev.rota.internal.restic.SnapshotKind.COORDINATOR;
 
-import dev.rota.coordinator.domain.data.CopyPolicy;
+import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.enrollment.LocalHost;
 import dev.rota.internal.restic.Restic;
 import dev.rota.internal.restic.ResticSecrets;
 import dev.rota.internal.restic.Snapshot;
+import dev.rota.internal.restic.SnapshotKind;
+import dev.rota.internal.restic.Snapshots;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -39,13 +42,13 @@ final class RepositoryOptions {
     }
 
     /** Copies a verified backup, and forgets this coordinator's snapshots beyond the newest {@code keep}, unless that is 0. */
-    void copy(Backup backup, CopyPolicy.Table ofNodes, String installation, int keep, PrintWriter out)
+    void copy(Backup backup, ConfigOutline config, String installation, int keep, PrintWriter out)
             throws IOException, InterruptedException {
         Restic restic = restic();
         String name = backup.manifest().coordinator();
-        List<Snapshot> all = restic.snapshots(FOR_LISTS);
+        List<Snapshot> all = restic.snapshots(FOR_LISTS).all();
         new RepositoryUsers(repository, all, LocalHost.name())
-                .requireLocal(name, backup.state().state().inventory(), ofNodes);
+                .requireLocal(name, backup.state().state().inventory(), config.copies());
         List<Snapshot> earlier = all.stream()
                 .filter(snapshot -> COORDINATOR.matches(snapshot)
                         && COORDINATOR.owner(snapshot).equals(name)
@@ -53,22 +56,32 @@ final class RepositoryOptions {
                 .toList();
         Map<String, String> tags = new LinkedHashMap<>(COORDINATOR.tags(name));
         tags.put(Restic.INSTALLATION, installation);
+        CoordinatorState state = backup.state().state();
+        long hosts = state.inventory().clusters().stream()
+                .flatMap(cluster -> cluster.nodes().stream())
+                .map(Inventory.Node::hostName)
+                .distinct()
+                .count();
+        tags.put(SnapshotKind.HAS_PEERS, config.peers().isEmpty() ? "no" : "yes");
+        tags.put(
+                SnapshotKind.SINGLE_SERVER,
+                hosts == 1 && state.calendar().globalPause().isEmpty() ? "yes" : "no");
         Path directory =
                 Files.createTempDirectory(backup.file().toAbsolutePath().resolveSibling(""), ".rota-copy");
         try {
             Files.createLink(directory.resolve(FILE), backup.file());
             String id = restic.backup(directory, tags, bytes -> {}).id();
+            OwnCopies.record(config.data());
             out.println("Copied it to " + repository + " as snapshot " + Snapshot.shortId(id) + ".");
         } finally {
             Files.deleteIfExists(directory.resolve(FILE));
             Files.delete(directory);
         }
         try {
-            var unused = restic.forget(
-                    earlier.stream().skip(keep == 0 ? earlier.size() : keep - 1).toList());
+            restic.forget(
+                    earlier.stream().skip(keep == 0 ? earlier.size() : keep - 1).toList(), FOR_LISTS);
         } catch (IOException e) {
-            out.println("warning: old copies were not removed: " + e.getMessage()
-                    + "; for an append-only repository, give --keep all");
+            out.println("warning: old copies were not removed: " + e.getMessage());
         }
     }
 
@@ -76,7 +89,8 @@ final class RepositoryOptions {
     Path fetch(Optional<String> named, Path directory, PrintWriter out) throws IOException, InterruptedException {
         Restic restic = restic();
         Map<String, Snapshot> newest = new LinkedHashMap<>();
-        restic.snapshots(FOR_LISTS).stream()
+        Snapshots listed = restic.snapshots(FOR_LISTS);
+        listed.all().stream()
                 .filter(COORDINATOR::matches)
                 .filter(snapshot -> named.map(name -> Snapshot.isNamedBy(snapshot.id(), name)
                                 || COORDINATOR.owner(snapshot).equals(name))
@@ -87,13 +101,17 @@ final class RepositoryOptions {
             throw new IOException(
                     newest.isEmpty()
                             ? repository + " has no backup of " + named.orElse("a coordinator")
+                                    + listed.problem().map(", or "::concat).orElse("")
                             : repository + " has backups of several coordinators; choose a snapshot with --from: "
                                     + newest.values().stream()
                                             .map(RepositoryOptions::describe)
                                             .collect(Collectors.joining(", ")));
         }
         Snapshot snapshot = newest.values().iterator().next();
-        restic.restore(snapshot, Optional.empty(), directory);
+        if (named.filter(name -> Snapshot.isNamedBy(snapshot.id(), name)).isEmpty()) {
+            listed.requireComplete(snapshot, "--from " + Snapshot.shortId(snapshot.id()));
+        }
+        restic.restore(snapshot, List.of(), directory, bytes -> {});
         out.println("Fetched snapshot " + describe(snapshot) + ".");
         return directory.resolve(FILE);
     }

@@ -375,6 +375,11 @@ public record Plan(
             this(phase, on, within, acts, estimate, back, false);
         }
 
+        /** The same step with more time. */
+        public PlannedStep longer(Duration by) {
+            return new PlannedStep(phase, on, within.plus(by), acts, estimate, back, undo, check);
+        }
+
         /** Creates the compensation of a phase. */
         public static PlannedStep undo(Phase phase, On on, Duration within, Optional<Duration> estimate) {
             return new PlannedStep(phase, on, within, true, estimate, false, true);

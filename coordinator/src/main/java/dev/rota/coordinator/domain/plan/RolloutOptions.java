@@ -28,6 +28,7 @@ import org.immutables.value.Value;
  * @param selection the nodes to work on
  * @param deferFinalize leave the last finalize phase to {@code rota rollouts finalize}
  * @param watchDrained in a full stop, keep each node drained for the stable time of its health gate
+ * @param verify a backup operation makes no backup, but proves the newest one in a drill
  * @param restores set at planning
  * @param commands the operator's commands in each turn
  */
@@ -46,6 +47,7 @@ public record RolloutOptions(
         NodeSelection selection,
         boolean deferFinalize,
         boolean watchDrained,
+        boolean verify,
         RestorePolicy restores,
         TurnCommands commands)
         implements WithRolloutOptions {
@@ -67,6 +69,7 @@ public record RolloutOptions(
             NodeSelection.ALL,
             false,
             false,
+            false,
             RestorePolicy.UNGUARDED,
             TurnCommands.NONE);
 
@@ -76,8 +79,8 @@ public record RolloutOptions(
             new Plain<>("image", String.class, RolloutOptions::image, RolloutOptions::withImage),
             new Plain<>(
                     "defer_finalize", Boolean.class, RolloutOptions::deferFinalize, RolloutOptions::withDeferFinalize),
-            new Plain<>(
-                    "watch_drained", Boolean.class, RolloutOptions::watchDrained, RolloutOptions::withWatchDrained));
+            new Plain<>("watch_drained", Boolean.class, RolloutOptions::watchDrained, RolloutOptions::withWatchDrained),
+            new Plain<>("verify", Boolean.class, RolloutOptions::verify, RolloutOptions::withVerify));
 
     /** A boolean, integer, text or duration, with the name of its field in both the request and the journal. */
     public record Plain<T>(

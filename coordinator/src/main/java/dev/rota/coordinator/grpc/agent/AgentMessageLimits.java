@@ -10,10 +10,12 @@ import dev.rota.wire.agent.v1.AgentMessage;
 import dev.rota.wire.agent.v1.BackupList;
 import dev.rota.wire.agent.v1.ConfigurationReport;
 import dev.rota.wire.agent.v1.DataPlace;
+import dev.rota.wire.agent.v1.Drill;
 import dev.rota.wire.agent.v1.Hello;
 import dev.rota.wire.agent.v1.ModuleList;
 import dev.rota.wire.agent.v1.Observation;
 import dev.rota.wire.agent.v1.ReleaseOrigin;
+import dev.rota.wire.agent.v1.RepositoryCheck;
 import dev.rota.wire.agent.v1.Room;
 import dev.rota.wire.agent.v1.StepId;
 import dev.rota.wire.agent.v1.StepOutcome;
@@ -168,6 +170,16 @@ final class AgentMessageLimits {
         texts("backups.room", List.of(room.getNeeds(), room.getShortage(), room.getUnknown()), 3, 2000);
         count("backups.copies", list.getCopiesCount(), 200);
         texts("backups.copy_problems", List.of(list.getRepositoryProblem(), list.getCopyFailure()), 2, SENTENCE);
+        RepositoryCheck check = list.getCheck();
+        texts("backups.check", List.of(check.getRepository(), check.getDamage(), list.getLostCopy()), 3, SENTENCE);
+        time("backups.check", check.getAt());
+        time("backups.check", check.getDamagedSince());
+        count("backups.drills", list.getDrillsCount(), 2);
+        for (Drill drill : list.getDrillsList()) {
+            texts("backups.drills", List.of(drill.getOutcome(), drill.getBackup(), drill.getSentence()), 3, SENTENCE);
+            time("backups.drills", drill.getAt());
+            time("backups.drills", drill.getBackupAt());
+        }
         list.getCopiesList()
                 .forEach(copy -> texts("backups.copies", List.of(copy.getSnapshot(), copy.getHolder()), 2, WORD));
         Stream.of(

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Adds the steps that copy a finished plan's backups: one among its preparations, and one after everything else. */
@@ -41,7 +43,7 @@ public final class CopyLayout {
     public static Plan added(Plan plan) {
         List<String> nodes = candidates(plan);
         if (nodes.isEmpty()) {
-            return plan;
+            return withTimeToFetch(plan);
         }
         List<Batch> batches = new ArrayList<>(plan.batches());
         Batch first = batches.get(0);
@@ -59,6 +61,30 @@ public final class CopyLayout {
         }
         batches.add(batch("copy the backup", nodes, COPY));
         return plan.withBatches(batches);
+    }
+
+    /** The check before a restore may have to fetch the backup's copy first. Its actions keep their own limits. */
+    private static Plan withTimeToFetch(Plan plan) {
+        Set<String> restored = plan.hops().stream()
+                .flatMap(hop -> hop.rollbackOf().stream())
+                .flatMap(source -> source.restored().keySet().stream())
+                .collect(Collectors.toSet());
+        return plan.withBatches(plan.batches().stream()
+                .map(batch -> new Batch(
+                        batch.title(),
+                        batch.lanes().stream()
+                                .map(lane -> restored.contains(lane.node()) ? withTimeToFetch(lane) : lane)
+                                .toList(),
+                        batch.safePoint()))
+                .toList());
+    }
+
+    private static Lane withTimeToFetch(Lane lane) {
+        return new Lane(
+                lane.node(),
+                lane.steps().stream()
+                        .map(step -> step.phase() == Phase.CHECK && !step.undo() ? step.longer(COPY.within()) : step)
+                        .toList());
     }
 
     private static Batch batch(String title, List<String> nodes, PlannedStep step) {

@@ -32,7 +32,9 @@ final class InstalledVersions {
     /** Why no plan can be made for the cluster; empty if it is ready. */
     Optional<Refused> notReady() {
         boolean allAnswer = in.observations().keySet().containsAll(in.cluster().nodeNames());
-        if (BatchLayout.joins(in.recipe()) || !allAnswer || stopped().isEmpty()) {
+        boolean joinEachOther =
+                BatchLayout.joins(in.recipe()) && in.cluster().nodes().size() > 1;
+        if (joinEachOther || !allAnswer || stopped().isEmpty()) {
             return in.notReady();
         }
         return in.cluster().nodes().stream()

@@ -1,17 +1,18 @@
 package dev.rota.coordinator.rollout.cluster;
 
-import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 
-/** An abort of the copies of backups. It waits until every agent has ended its copy, so that other work can follow, and is never held. */
+/** An abort of the copies of backups, or of a drill. It waits until every agent has ended its copy, so that other work can follow, and is never held. */
 public final class CopyAbort {
     private CopyAbort() {}
 
     /** Whether the rollout is at its last batch, which changes no node. */
     public static boolean copies(RolloutState s) {
-        return s.currentBatch().filter(batch -> batch.has(Phase.COPY)).isPresent();
+        return s.currentBatch()
+                .filter(batch -> batch.steps().anyMatch(step -> step.phase().transfers()))
+                .isPresent();
     }
 
     /** Whether an agent is still copying. */

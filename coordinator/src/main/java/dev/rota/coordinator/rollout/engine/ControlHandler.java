@@ -152,8 +152,7 @@ final class ControlHandler {
         }
         if (s.status() instanceof WaitingForCalendar b) {
             return new Rejected(
-                    RefusalCode.NOT_NOW,
-                    "rollout " + s.id() + " is not paused, but waiting: " + b.sentence());
+                    RefusalCode.NOT_NOW, "rollout " + s.id() + " is not paused, but waiting: " + b.sentence());
         }
         return s.status() instanceof Stopping st && !st.abort()
                 ? new Accepted(s.with(new Running()))

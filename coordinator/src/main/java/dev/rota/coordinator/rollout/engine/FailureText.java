@@ -49,6 +49,7 @@ final class FailureText {
             case CONTRACT -> "run the contract SQL";
             case PREPARE_COPY -> "prepare the copy of its backup";
             case COPY -> "copy its backup";
+            case DRILL -> "prove its backup";
             case FINALIZE -> "finalize the upgrade";
             case BEFORE_TURN, WHILE_STOPPED, AFTER_TURN, RUN -> "run its " + phase.label() + " command";
         };

@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /** Locates the step with which a rollout begins to change its cluster. Until then, the plan's requirements must be met. */
 public final class FirstChange {
     private static final Set<Phase> HARMLESS =
-            EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.CLEANUP, Phase.PREPARE_COPY, Phase.COPY);
+            EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.CLEANUP, Phase.PREPARE_COPY, Phase.COPY, Phase.DRILL);
     private static final Set<Phase> LEADS = EnumSet.of(Phase.ANNOUNCE, Phase.BACKUP);
 
     private FirstChange() {}

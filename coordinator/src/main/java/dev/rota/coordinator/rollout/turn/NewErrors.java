@@ -4,6 +4,8 @@ import dev.rota.coordinator.domain.inventory.LoggedError;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.SmokeReport;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,10 @@ public final class NewErrors {
     private NewErrors() {}
 
     public static List<BaselineProblem> of(RolloutState s, Map<String, NodeObservation> view, String node) {
+        // A restore changes no code, and on an empty host the product's usual errors are all new.
+        if (s.plan().operation() instanceof Operation.Restore && PlanBasis.takenForStopped(s.plan(), node)) {
+            return List.of();
+        }
         Set<String> elsewhere = view.values().stream()
                 .filter(o -> !o.node().equals(node) && !s.changed(o.node()))
                 .flatMap(NewErrors::errors)

@@ -66,7 +66,7 @@ public final class Waits {
         }
         if (!(s.nodes().get(key.node()) instanceof NodeState.Working w)
                 || w.phase() != key.phase()
-                || w.phase() == Phase.COPY) {
+                || w.phase().transfers()) {
             return true;
         }
         Duration usual = step(s, key.node(), w.step())

@@ -59,13 +59,12 @@ public final class AgentQueries {
     }
 
     /** Lists the backups by node, and the copies in a repository unless that is empty. Omits agents that do not respond in time. */
-    public CompletableFuture<SortedMap<String, BackupList>> backups(Collection<String> nodes, String repository) {
+    public CompletableFuture<SortedMap<String, BackupList>> backups(Collection<String> nodes, ListBackups request) {
         return backups.ask(
                 nodes,
-                repository.isEmpty() ? FOR_BACKUPS : FOR_COPIES,
+                request.getRepository().isEmpty() ? FOR_BACKUPS : FOR_COPIES,
                 id -> CoordinatorMessage.newBuilder()
-                        .setListBackups(
-                                ListBackups.newBuilder().setRequestId(id).setRepository(repository))
+                        .setListBackups(request.toBuilder().setRequestId(id))
                         .build());
     }
 

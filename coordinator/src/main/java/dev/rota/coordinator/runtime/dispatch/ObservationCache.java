@@ -31,7 +31,8 @@ final class ObservationCache {
             Phase.UNDRAIN,
             Phase.CLEANUP,
             Phase.PREPARE_COPY,
-            Phase.COPY);
+            Phase.COPY,
+            Phase.DRILL);
 
     private final Map<String, View> last = new HashMap<>();
 

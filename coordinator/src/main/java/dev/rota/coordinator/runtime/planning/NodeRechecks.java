@@ -58,7 +58,8 @@ public final class NodeRechecks implements StepAdmission {
             Phase.UNDRAIN,
             Phase.AFTER_TURN,
             Phase.PREPARE_COPY,
-            Phase.COPY);
+            Phase.COPY,
+            Phase.DRILL);
 
     private static final Set<GatePurpose> GATES =
             EnumSet.of(GatePurpose.TAKE_OUT, GatePurpose.SMOKE, GatePurpose.FINALIZE);

@@ -167,11 +167,14 @@ public final class PlanPreconditions {
 
     /** A coordinator of 1.3.0 would run the undo of a reconfiguration as a return to the last good files, and report success. */
     void storable(Plan plan) throws Refusal {
-        if (plan.reconfiguration().isPresent() && plan.rollbackOf().isPresent() && !config.keepsWrites()) {
+        boolean undoesReconfiguration =
+                plan.reconfiguration().isPresent() && plan.rollbackOf().isPresent();
+        if ((undoesReconfiguration || plan.options().verify()) && !config.keepsWrites()) {
             throw new Refusal(
                     Refusal.Kind.REFUSED,
                     RefusalCode.FEATURE_LEVEL,
-                    "undoing a reconfiguration needs Rota 1.4.0 on every coordinator; see 'rota coordinators list'");
+                    (undoesReconfiguration ? "undoing a reconfiguration" : "a drill")
+                            + " needs Rota 1.4.0 on every coordinator; see 'rota coordinators list'");
         }
     }
 

@@ -334,7 +334,17 @@ public final class PlannerFactory {
 
         @Override
         public CompletableFuture<Prepared> backup(OperationRequest.Backup backup) {
-            return ready(backup, now -> BackupPlanner::plan);
+            return ready(
+                    backup,
+                    now -> (in, request) -> request.options().verify()
+                            ? BackupPlanner.drill(
+                                    in,
+                                    request,
+                                    RolloutHistory.saved(
+                                            now,
+                                            cluster.name(),
+                                            cluster.nodeNames().get(0)))
+                            : BackupPlanner.plan(in, request));
         }
 
         @Override

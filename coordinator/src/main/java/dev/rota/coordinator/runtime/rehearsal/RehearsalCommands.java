@@ -183,6 +183,7 @@ public final class RehearsalCommands {
                 case BACKUP, RESTORE, MIXED -> 1;
                 case PREVIOUS, ROWS, CENSUS -> 3;
                 case ERRORS -> 5;
+                case DRILL, LOGIN, RECOUNT -> 0;
                 case STOP -> hops + (section.stages().containsKey(RehearsalSpec.Stage.PREVIOUS) ? 2 : 0);
                 case SCHEMA -> hops + 1;
                 case STAGE, MIGRATE, START, VERIFY -> hops;

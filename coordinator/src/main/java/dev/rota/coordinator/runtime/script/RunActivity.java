@@ -25,7 +25,7 @@ final class RunActivity {
 
     /** The steps that change nothing in the product, so that they can be repeated whatever became of them. */
     private static final Set<Phase> REPEATABLE =
-            EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.BACKUP, Phase.PREPARE_COPY, Phase.COPY);
+            EnumSet.of(Phase.STAGE, Phase.CHECK, Phase.BACKUP, Phase.PREPARE_COPY, Phase.COPY, Phase.DRILL);
 
     private RunActivity() {}
 

@@ -20,9 +20,11 @@ import java.util.List;
 public final class Issuer {
     private final AuthorityStore store;
     private final CoordinatorMembers members;
+    private final String ownAddress;
     private final Clock clock;
 
-    public Issuer(AuthorityStore store, CoordinatorMembers members, Clock clock) {
+    public Issuer(AuthorityStore store, CoordinatorMembers members, String ownAddress, Clock clock) {
+        this.ownAddress = ownAddress;
         this.store = store;
         this.members = members;
         this.clock = clock;
@@ -78,6 +80,10 @@ public final class Issuer {
         return IssuedCertificate.newBuilder()
                 .setCertificate(store.authority().orElseThrow().certifyCoordinator(name, hosts, key))
                 .setName(name);
+    }
+
+    String ownAddress() {
+        return ownAddress;
     }
 
     List<X509Certificate> trusted() {

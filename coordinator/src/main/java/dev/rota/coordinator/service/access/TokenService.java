@@ -65,6 +65,7 @@ public final class TokenService {
                             .setToken(view(token))
                             .setCaFingerprint(RotaCertificates.fingerprint(issuer.trusted()))
                             .addAllCoordinators(issuer.coordinators())
+                            .setOwnAddress(issuer.ownAddress())
                             .setReplaces(coordinators.replaces(q.getCoordinator()))
                             .build());
         });

@@ -32,6 +32,31 @@ class BackupTest {
         });
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {SERVER, "restore", "stopped-backup restore copies"})
+    void aDrillStopsNothingAndItsFailureBlocksNothing(String traits) {
+        RollbackCommandTest.after(traits, "up; settle; rota backup shop --verify --apply; settle", s -> {
+            assertThat(s.plan().getBatchesList())
+                    .singleElement()
+                    .satisfies(batch -> assertThat(batch.getLanesList())
+                            .singleElement()
+                            .matches(lane -> lane.getPhasesList().equals(List.of("drill"))));
+            s.run("fail drill FAILS_BEFORE_EFFECT", "rota backup shop --verify --apply", "settle");
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded", "shop-2 succeeded", "shop-3 rolled-back");
+            s.run("rota rollback shop --accept-loss", "settle");
+            assertThat(s.world().shop().servers()).allMatch(server -> server.running == 1);
+        });
+    }
+
+    @Test
+    void aRollbackDoesNotWaitForADrill() {
+        String lines = "up; settle; fail drill TIMES_OUT_AFTER_EFFECT; rota backup shop --verify --apply; sleep 20";
+        RollbackCommandTest.after("full-stop restore copies", lines, s -> {
+            s.run("rota rollback shop --accept-loss");
+            assertThat(s.rollouts()).containsExactly("shop-1 succeeded", "shop-2 aborted", "shop-3 succeeded");
+        });
+    }
+
     @Test
     void driftNeitherPreventsABackupNorIsAcceptedByIt() {
         RollbackCommandTest.after("restore", "rota restart shop --apply; settle; config recipe; sleep 120", s -> {

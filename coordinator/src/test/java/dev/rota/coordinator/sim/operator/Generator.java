@@ -581,7 +581,7 @@ final class Generator {
             plan("rota plan shop --to " + ShopNode.version(Math.max(1, newest - 1)) + " --allow-downgrade" + options()
                     + window);
         } else if (dice < 77 && shop.has(Trait.COPIES)) {
-            plan("rota backup shop" + window);
+            plan("rota backup shop" + (dice % 3 == 0 ? " --verify" : "") + window);
         } else if (dice < 77) {
             plan("rota restart shop" + options() + selection() + window);
         } else if (dice < 83) {

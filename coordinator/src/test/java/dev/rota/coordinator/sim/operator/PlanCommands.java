@@ -138,6 +138,9 @@ final class PlanCommands {
         if (a.has("--watch-drained")) {
             q.setWatchDrained(true);
         }
+        if (a.has("--verify")) {
+            q.setVerify(true);
+        }
         if (a.has("--defer-finalize")) {
             q.setDeferFinalize(true);
         }

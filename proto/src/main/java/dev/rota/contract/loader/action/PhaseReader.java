@@ -58,7 +58,8 @@ public final class PhaseReader {
             Phase.AFTER_TURN,
             Phase.RUN,
             Phase.PREPARE_COPY,
-            Phase.COPY));
+            Phase.COPY,
+            Phase.DRILL));
 
     /** The phases of a module reload, during which the product keeps running. */
     private static final Set<Phase> MODULES =

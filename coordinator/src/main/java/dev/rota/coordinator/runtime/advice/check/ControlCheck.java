@@ -130,7 +130,9 @@ public record ControlCheck(RolloutCommands commands, RecipeAdoption adoption) {
 
     private static boolean hasFullStopAhead(RolloutState r) {
         // The copies come last, when the service is up again.
-        boolean onlyCopiesLeft = r.plan().batches().stream().skip(r.batch()).allMatch(batch -> batch.has(Phase.COPY));
+        boolean onlyCopiesLeft = r.plan().batches().stream()
+                .skip(r.batch())
+                .allMatch(batch -> batch.has(Phase.COPY) || batch.has(Phase.DRILL));
         // The same goes for the last watch and the final gates.
         boolean serviceIsBack = r.facts().outOfService().isEmpty()
                 && r.plan().batches().stream()

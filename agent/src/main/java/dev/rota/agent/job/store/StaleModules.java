@@ -1,4 +1,4 @@
-package dev.rota.agent.job;
+package dev.rota.agent.job.store;
 
 import dev.rota.agent.action.api.DataLayout;
 import dev.rota.file.DurableFiles;
@@ -20,7 +20,7 @@ public final class StaleModules {
     private long changes;
 
     /** Loads the names saved by an earlier agent process. */
-    StaleModules(DataLayout places) throws IOException {
+    public StaleModules(DataLayout places) throws IOException {
         this.file = places.staleModules();
         DurableFiles.readText(file).ifPresent(text -> text.lines().forEach(names::add));
     }
@@ -30,7 +30,7 @@ public final class StaleModules {
     }
 
     /** Durably marks modules as stale, before their files are changed or loaded. */
-    synchronized void begin(Collection<String> modules) throws IOException {
+    public synchronized void begin(Collection<String> modules) throws IOException {
         if (names.addAll(modules)) {
             save();
         }
@@ -39,24 +39,24 @@ public final class StaleModules {
     }
 
     /** Ends the change announced by {@link #begin}, whether or not it succeeded. */
-    synchronized void end() {
+    public synchronized void end() {
         changing--;
     }
 
     /** Clears the mark of modules whose running code matches their files. */
-    synchronized void proven(Collection<String> modules) throws IOException {
+    public synchronized void proven(Collection<String> modules) throws IOException {
         if (names.removeAll(modules)) {
             save();
         }
     }
 
     /** The change counter. Read it before querying the product, and pass it to {@link #seenAlike}. */
-    synchronized long changes() {
+    public synchronized long changes() {
         return changes;
     }
 
     /** Clears the mark of modules that were observed to match their files, unless files have changed since the query began. */
-    synchronized void seenAlike(Collection<String> modules, long changesBefore) throws IOException {
+    public synchronized void seenAlike(Collection<String> modules, long changesBefore) throws IOException {
         if (changing == 0 && changes == changesBefore) {
             proven(modules);
         }

@@ -1,4 +1,4 @@
-package dev.rota.agent.app;
+package dev.rota.agent.wiring;
 
 import dev.rota.agent.action.api.ArtifactSource;
 import dev.rota.agent.action.api.DataLayout;
@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** Creates the agent's components from its settings. */
-final class Wiring {
+public final class Wiring {
     /** Enough threads for concurrent observations, each of which runs its queries in parallel. */
     private static final int MAX_POOL = 16;
 
@@ -37,7 +37,7 @@ final class Wiring {
     private Wiring() {}
 
     /** A pool for short tasks that keeps no idle threads. */
-    static ExecutorService pool() {
+    public static ExecutorService pool() {
         return new ThreadPoolExecutor(
                 0,
                 MAX_POOL,
@@ -48,22 +48,22 @@ final class Wiring {
                 new ThreadPoolExecutor.CallerRunsPolicy());
     }
 
-    static IdentityFiles identity(Settings settings) {
+    public static IdentityFiles identity(Settings settings) {
         return new IdentityFiles(
                 settings.tls().ca(), settings.tls().cert(), settings.tls().key());
     }
 
-    static KnownCoordinators coordinators(Settings settings) {
+    public static KnownCoordinators coordinators(Settings settings) {
         return new KnownCoordinators(settings.coordinators(), settings.data());
     }
 
-    static TlsChannels channels(IdentityFiles files) {
+    public static TlsChannels channels(IdentityFiles files) {
         return new TlsChannels(
                 files.ca().toFile(), files.certificate().toFile(), files.key().toFile());
     }
 
     /** Renews the certificate in the background until the returned thread is interrupted. */
-    static Thread startRenewal(Supplier<Settings> settings) {
+    public static Thread startRenewal(Supplier<Settings> settings) {
         Thread thread = DaemonThreads.thread(
                 "renewal",
                 new CertificateRenewal(
@@ -76,7 +76,7 @@ final class Wiring {
     }
 
     /** Contexts for an agent that is not connected. */
-    static ContextFactory offline(Settings settings) throws IOException {
+    public static ContextFactory offline(Settings settings) throws IOException {
         return contexts(settings, (sha256, offset, limit, sink) -> {
             throw new ArtifactSource.UnavailableException("not connected");
         });
@@ -87,7 +87,7 @@ final class Wiring {
      *
      * @return what failed; queries that depend on neither still work
      */
-    static Optional<String> prepareQueries(ContextFactory contexts) throws InterruptedException {
+    public static Optional<String> prepareQueries(ContextFactory contexts) throws InterruptedException {
         try {
             if (needsFiles(contexts.recipe())) {
                 DurableFiles.directories(contexts.places().data(), DataLock.MODE);
@@ -100,18 +100,18 @@ final class Wiring {
     }
 
     /** Whether queries may use the data directory. */
-    static boolean needsFiles(Recipe recipe) {
+    public static boolean needsFiles(Recipe recipe) {
         return !recipe.execution().scripts().isEmpty()
                 || recipe.installation().discover().isPresent();
     }
 
     /** Contexts for the product. */
-    static ContextFactory contexts(Settings settings, ArtifactSource source) throws IOException {
+    public static ContextFactory contexts(Settings settings, ArtifactSource source) throws IOException {
         return contexts(settings, new Settings.BoundRecipe(settings.recipe(), settings.configured()), source);
     }
 
     /** Contexts for the product and for the operating system. */
-    static StepTargets subjects(Settings settings, ArtifactSource source) throws IOException {
+    public static StepTargets subjects(Settings settings, ArtifactSource source) throws IOException {
         List<ContextFactory> earlier = new ArrayList<>();
         for (Settings.BoundRecipe revision : settings.earlier()) {
             earlier.add(contexts(settings, revision, source));

@@ -1,0 +1,5 @@
+/** Brings the nodes of a lost host back on an empty one. */
+@NullMarked
+package dev.rota.agent.host;
+
+import org.jspecify.annotations.NullMarked;
