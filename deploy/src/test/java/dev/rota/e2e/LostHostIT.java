@@ -135,10 +135,13 @@ class LostHostIT {
         String install = "cp /shared/restic /usr/local/bin; dpkg --install " + RotaPackages.share(hosts, deb);
         String archive =
                 RotaPackages.share(hosts, MattermostReleases.build(site).get(0).artifact());
-        sh(
-                "set_up " + archive
-                        + "; rm $root/config/rota-dump.secret; echo before > $root/data/upload; sql \"INSERT INTO posts (message) VALUES ('before')\"");
+        sh("set_up " + archive
+                + "; echo before > $root/data/upload; sql \"INSERT INTO posts (message) VALUES ('before')\"");
         sh(install + "; rota-coordinator init --local --yes");
+        sh("""
+            echo "parameters: {database_name: 'host=localhost user=mmuser dbname=mattermost'}" >> /etc/rota/agents/mattermost.yaml
+            systemctl restart rota-agents
+            """);
         guide.awaitNode(SERVER, "mattermost");
         guide.setUpCopies(SERVER, "mattermost", true);
         String state =

@@ -42,6 +42,10 @@ restore_uploads() {
   if is_partial "$uploads"; then merge_partial; else copy_whole; fi
 }
 
+# On a replaced host, the product's user may have another id.
+former=$(stat -Lc %u "$backup/config" 2>/dev/null) && owner=$(stat -Lc %u "$root/config" 2>/dev/null) || former=0
+if [ "$former" != 0 ] && [ "$former" != "$owner" ]; then chown -hR --from="$former" --reference="$root/config" "$backup" || exit 1; fi
+
 # The current password may be newer than the backup.
 saved_secret=$backup/$(basename "$(dirname "$secret")")/$(basename "$secret")
 if [ -s "$secret" ] && [ -d "${saved_secret%/*}" ]; then cmp -s "$secret" "$saved_secret" || cp --preserve=all "$secret" "$saved_secret" || exit 1; fi
