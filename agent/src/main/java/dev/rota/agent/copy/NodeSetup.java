@@ -88,9 +88,9 @@ public final class NodeSetup {
                 var unused = mirror(path.resolve("any"), tree);
             }
         }
-        Files.writeString(
-                directory.resolve(SetupList.ENTRY),
-                SetupSurvey.withOwners(list, tree).text());
+        // A container's ids are not the host's users, so a project's files keep their numbers.
+        SetupList complete = context.isComposeService() ? list : SetupSurvey.withOwners(list, tree);
+        Files.writeString(directory.resolve(SetupList.ENTRY), complete.text());
         return omitted;
     }
 
