@@ -4,7 +4,7 @@
 . ./mirror.sh
 
 use_debian bookworm
-apt-get -y --no-install-recommends install postgresql bubblewrap php-cli php-pgsql curl libcap2-bin
+apt-get -y --no-install-recommends install postgresql bubblewrap php-cli php-pgsql curl libcap2-bin restic
 apt-get clean
 : > /etc/apt/sources.list
 apt-get update

@@ -5,7 +5,7 @@
 
 use_debian bookworm
 apt-get -y --no-install-recommends install apache2 nginx postgresql mariadb-server bubblewrap bzip2 curl python3-pymysql restic rsync ssl-cert \
-    php-{cli,fpm,curl,gd,mbstring,mysql,pgsql,xml,zip}
+    php-{cli,fpm,curl,gd,mbstring,mysql,pgsql,sqlite3,xml,zip}
 systemctl disable apache2 nginx postgresql mariadb php8.2-fpm
 apt-get clean
 : > /etc/apt/sources.list

@@ -4,7 +4,7 @@
 . ./mirror.sh
 
 use_debian bookworm
-mirror bookworm etcd-server etcd-client rabbitmq-server openssl
+mirror bookworm etcd-server etcd-client rabbitmq-server openssl curl restic
 use_mirror bookworm
-apt-get -y --no-install-recommends install etcd-server etcd-client rabbitmq-server openssl
+apt-get -y --no-install-recommends install etcd-server etcd-client rabbitmq-server openssl curl restic
 systemctl disable etcd rabbitmq-server

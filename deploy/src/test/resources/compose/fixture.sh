@@ -8,7 +8,7 @@ install_units() {
     cp /opt/rota/deploy/packaging/systemd/*.service /etc/systemd/system/
     echo "DefaultEnvironment=ROTA_JAVA_OPTS=$ROTA_JAVA_OPTS" >> /etc/systemd/system.conf
     systemctl daemon-reexec
-    systemctl start docker
+    [ ! -d /etc/docker ] || systemctl start docker
 }
 
 # push NAME:TAG DIRECTORY [DOCKER-IMPORT-OPTION]...: the image is then in the registry, and not on this host.

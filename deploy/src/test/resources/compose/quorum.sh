@@ -13,12 +13,13 @@ etcd_image() {
     push "etcd:v$1" "$tree" -c 'ENV PATH=/usr/local/bin' -c 'CMD ["/usr/local/bin/etcd"]'
 }
 
+# start_etcd [VERSION]
 start_etcd() {
     local number=${HOSTNAME#n}
     cat > compose.yaml <<END
 services:
   etcd:
-    image: $registry/etcd:v3.3.15
+    image: $registry/etcd:v${1:-3.3.15}
     restart: always
     ports: ["2379:2379", "2380:2380"]
     volumes: ["data:/data"]

@@ -22,7 +22,7 @@ import org.apache.commons.lang3.StringUtils;
 import org.jgroups.JChannel;
 
 /** Builds the sample product's release artifacts from the classes this program itself runs with. */
-final class SampleReleases {
+public final class SampleReleases {
     private static final String PACKAGE = "dev/rota/sample/";
     /** Modules every release has. */
     private static final List<String> MODULES = List.of("Clock", "Greeter");
@@ -30,7 +30,7 @@ final class SampleReleases {
     private SampleReleases() {}
 
     /** The artifact of one release: {@code bin/}, {@code lib/} and {@code VERSION} in a tar.gz. */
-    static Path build(Release release, Path repository, Path directory) throws IOException {
+    public static Path build(Release release, Path repository, Path directory) throws IOException {
         Files.createDirectories(directory);
         Path file = directory.resolve("sample-" + release.version() + ".tar.gz");
         // The jars are compressed already.

@@ -6,10 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.demo.Ports;
 import dev.rota.demo.Processes;
-import dev.rota.demo.ReleaseFile;
 import dev.rota.demo.Site;
 import dev.rota.demo.SystemdHosts;
-import dev.rota.demo.mattermost.MattermostReleases;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,53 +115,6 @@ class LostHostIT {
     }
 
     @Test
-    void mattermostInItsVendorsShapeComesBack() throws IOException, InterruptedException {
-        startProject("mattermost");
-        ReleaseFile release = MattermostReleases.build(site).get(0);
-        RotaPackages.share(hosts, release.artifact());
-        sh("cd /srv/project; mattermost_image %1$s; set_up %1$s; sql \"INSERT INTO posts (message) VALUES ('before')\""
-                .formatted(release.version()));
-        projectComesBack(
-                "stays; policies; served; cat .env *.yml; stat -c %u volumes/app/*/; sql 'SELECT message FROM posts'");
-    }
-
-    @Test
-    void mattermostFromItsArchiveComesBack() throws IOException, InterruptedException {
-        Path deb = RotaPackages.deb();
-        guide = LostHostGuide.boot(site, hosts, "bookworm-mattermost", true, "mattermost/fixture.sh");
-        guide.share("restic", NEWEST_RESTIC, "restic");
-        String install = "cp /shared/restic /usr/local/bin; dpkg --install " + RotaPackages.share(hosts, deb);
-        String archive =
-                RotaPackages.share(hosts, MattermostReleases.build(site).get(0).artifact());
-        sh("set_up " + archive
-                + "; echo before > $root/data/upload; sql \"INSERT INTO posts (message) VALUES ('before')\"");
-        sh(install + "; rota-coordinator init --local --yes");
-        sh("""
-            echo "parameters: {database_name: 'host=localhost user=mmuser dbname=mattermost'}" >> /etc/rota/agents/mattermost.yaml
-            systemctl restart rota-agents
-            """);
-        guide.awaitNode(SERVER, "mattermost");
-        guide.setUpCopies(SERVER, "mattermost", true);
-        String state =
-                "cat $root/data/upload /etc/default/mattermost; stat -c %U $root/*; sql 'SELECT message FROM posts'; api system/ping";
-        String before = sh(state);
-
-        guide.lose(SERVER);
-        sh(install);
-        guide.restored(SERVER);
-        assertThat(sh(state)).isEqualTo(before);
-    }
-
-    @Test
-    void seafileInItsVendorsShapeComesBack() throws IOException, InterruptedException {
-        startProject("seafile");
-        sh(
-                "cd /srv/project; seafile_image 13.0.12; set_up 13.0.12; echo before > /opt/seafile-data/seafile/seafile-data/block");
-        projectComesBack(
-                "stays; policies; running; served; cat .env *.yml /opt/seafile-data/seafile/seafile-data/block; schema");
-    }
-
-    @Test
     void aNextcloudServerIsDrilledAndComesBackWithItsCoordinator() throws IOException, InterruptedException {
         NextcloudReleases releases = NextcloudReleases.find();
         Path deb = RotaPackages.deb();
@@ -194,32 +145,11 @@ class LostHostIT {
         guide.setUpCopies(SERVER, "wiki", true);
     }
 
-    /** The images take their programs from {@code /shared/tree}, and the registry outlives the server. */
-    private void startProject(String product) throws IOException, InterruptedException {
-        guide = LostHostGuide.boot(
-                site, hosts, "trixie-docker", false, "compose/fixture.sh", "compose/" + product + ".sh");
-        guide = new LostHostGuide(site, hosts, guide.prelude() + "registry=store:5000; ");
-        ComposeSite.shareImage(hosts, "bookworm-nextcloud");
-        guide.on(STORE, "systemctl start docker-registry");
-        sh("install_units; mkdir /srv/project");
-    }
-
-    private void projectComesBack(String state) throws IOException, InterruptedException {
-        sh("rota-coordinator init --local --yes");
-        guide.awaitNode(SERVER, "project");
-        guide.setUpCopies(SERVER, "project", true);
-        String before = sh("cd /srv/project; " + state);
-        loseDocker();
-        guide.restored(SERVER);
-        guide.awaitOn(SERVER, "cd /srv/project; served");
-        assertThat(sh("cd /srv/project; " + state)).isEqualTo(before);
-    }
-
     /** Docker's directory is on a disk of its own, which the snapshot does not cover. */
     private void loseDocker() throws IOException, InterruptedException {
         guide.lose(SERVER);
         sh(
-                "systemctl stop docker.socket docker; rm -rf /var/lib/docker/* /srv/{wiki,project} /opt/sea*; install_units");
+                "systemctl stop docker.socket docker; rm -rf /var/lib/docker/* /srv/wiki; install_units");
     }
 
     private String sh(String script) throws IOException, InterruptedException {

@@ -242,7 +242,11 @@ rollback:
         dir: "${root}"
         within: 10m
       - remove: {paths: ["${saved}/restored", "${saved}/volumes-are-back.${hop.id}"]}
+setup:
+  list: {run: [sh, "${script.setup}", list, "${root}", "${project}", "${user}", "${engine}", "${snapshot}", "${saved}", "${images}"]}
+  prepare: {run: [sh, "${script.setup}", prepare, "${root}", "${project}", "${user}", "${engine}", "${snapshot}", "${saved}", "${images}"]}
 scripts:
+  setup: {file: appcircle/setup.sh}
   replace-lib: {file: lib/replace.sh}
   census: {file: appcircle/census.sh}
   export: {file: appcircle/export.sh}

@@ -74,6 +74,9 @@ environment:
   ROTA_LOG: "${log}"
   ROTA_COMMON: "${script.common}"
   ROTA_SERVER: "${script.server}"
+  ROTA_SETUP_LIB: "${script.setup-lib}"
+  ROTA_PACKAGE: "${package}"
+  ROTA_INVOCATION: "${script.invocation}"
 discover: {run: [sh, "${script.discover}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey: {run: [sh, "${script.member}", survey], each: '^(?<name>\w+)=(?<value>.*)$'}
 member: "${member}"
@@ -104,6 +107,10 @@ configuration:
     do:
       - title: let systemd read a restored unit
         run: [sh, "${script.configuration}", reload]
+setup:
+  list: {run: [sh, "${script.setup}", list]}
+  prepare: {run: [sh, "${script.setup}", prepare]}
+  start_restores: true
 installed: "${root}/current"
 phases:
   stage:
@@ -189,6 +196,9 @@ phases:
     within: 10m
     estimate: 2s
     do:
+      - title: on a replaced host, get the data
+        run: [sh, "${script.setup}", restore]
+        unless: [{run: [test, "!", -d, "${state.dir}/replaced-host"]}]
       - title: start the member
         run: [sh, "${script.member}", start]
       - title: the expected release runs
@@ -224,6 +234,9 @@ phases:
         run: [sh, "${script.member}", raised, "${release.version}", "${release.previous}"]
 scripts:
   server: {file: lib/server.sh}
+  setup-lib: {file: lib/setup.sh}
+  setup: {file: etcd/setup.sh}
+  invocation: {file: etcd/invocation.sh}
   common: {file: etcd/common.sh}
   discover: {file: etcd/discover.sh}
   configuration: {file: etcd/configuration.sh}

@@ -46,6 +46,7 @@ parameters:
   pid: {default: "", about: "Without a unit: RabbitMQ's own pid file."}
   log: {default: "", about: "Without a unit: the file for the output of the command."}
 secrets:
+  - {file: "${state.dir}/saved-cookie"}
   - {file: "${state.dir}/cookie"}
   - {file: "${state.dir}/environment", each: '^RABBITMQ_\w*(?:COOKIE|PASS|PASSWORD)=(?<value>.+)$'}
   - {file: "${state.dir}/environment", each: '-setcookie +(?<value>\S+)'}
@@ -64,6 +65,8 @@ environment:
   ROTA_LOG: "${log}"
   ROTA_COMMON: "${script.common}"
   ROTA_SERVER: "${script.server}"
+  ROTA_SETUP_LIB: "${script.setup-lib}"
+  ROTA_PACKAGE: "${package}"
   ROTA_RELEASE_ERL: "${script.release-erl}"
 discover: {run: [sh, "${script.discover}"], each: '^(?<name>\w+)=(?<value>.*)$'}
 survey: {run: [sh, "${script.node}", survey, "${script.transient-erl}"], each: '^(?<name>\w+)=(?<value>.*)$'}
@@ -92,6 +95,10 @@ configuration:
     do:
       - title: clear the cache of certificates
         run: [sh, "${script.configuration}", reload]
+setup:
+  list: {run: [sh, "${script.setup}", list]}
+  prepare: {run: [sh, "${script.setup}", prepare]}
+  start_restores: true
 installed: "${root}/current"
 phases:
   stage:
@@ -166,6 +173,9 @@ phases:
     within: 30m
     estimate: 10s
     do:
+      - title: on a replaced host, get the data
+        run: [sh, "${script.setup}", restore, "${script.first-start}"]
+        unless: [{run: [test, "!", -d, "${state.dir}/replaced-host"]}]
       - title: start the node
         run: [sh, "${script.node}", start]
       - title: the expected release runs
@@ -208,6 +218,9 @@ phases:
       - remove: {paths: ["${state.dir}/staged"]}
 scripts:
   server: {file: lib/server.sh}
+  setup-lib: {file: lib/setup.sh}
+  setup: {file: rabbitmq/setup.sh}
+  first-start: {file: rabbitmq/first-start.sh}
   common: {file: rabbitmq/common.sh}
   discover: {file: rabbitmq/discover.sh}
   node: {file: rabbitmq/node.sh}

@@ -124,6 +124,8 @@ rollback:
         run: ["${ctl}", "${root}", restore, "${root}/restored/entries.dump", "${hop.id}/${node.name}/restore"]
       - title: remove the unpacked backup
         remove: {paths: ["${root}/restored"]}
+setup:
+  list: {run: [printf, '%s\n', "release=${root}", "file=${root}/node.properties", "data=${root}/data", "directory=${root}/run", "directory=${root}/log"]}
 modules:
   list:
     http: {post: "${url}/admin/modules/list", body: "names=${module.names}\nartifact=${artifact.file}"}

@@ -554,8 +554,8 @@ rollback:
         run: [echo, "the backup is restored. When the server runs, check the libraries with ${top}/seafile-server-latest/seaf-fsck.sh. Professional edition: rebuild the search index unless pro-data was in the backup (search_index)"]
       - remove: {paths: ["${work}/rota/restored"]}
 setup:
-  list: {run: [sh, "${script.setup}", list, "${client}", "${dump_options}", "${databases}"]}
-  prepare: {run: [sh, "${script.setup}", prepare, "${client}", "${dump_options}", "${databases}"]}
+  list: {run: [sh, "${script.setup}", list, "${client}", "${dump_options}", "${databases}", "${top}", "${conf}", "${libraries}", "${unit}", "${web_unit}"]}
+  prepare: {run: [sh, "${script.setup}", prepare, "${client}", "${dump_options}", "${databases}", "${top}", "${conf}", "${libraries}", "${unit}", "${web_unit}"]}
 # The copy is at the installation's own paths and has its own process list, so Seafile's scripts see only the copy.
 rehearsal:
   left_out:

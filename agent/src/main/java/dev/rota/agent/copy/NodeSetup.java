@@ -59,10 +59,9 @@ public final class NodeSetup {
         paths.addAll(ConfigurationPaths.of(context, deadline));
         Path stateDirectory = Path.of(context.values().text("${state.dir}"));
         // Discovery needs a running product, so what it has written is needed too, such as a database's password.
-
         try (Stream<Path> state = Files.isDirectory(stateDirectory) ? Files.list(stateDirectory) : Stream.of()) {
             for (Path entry : state.toList()) {
-                if (Files.isRegularFile(entry) && Files.size(entry) <= MAX_BYTES) {
+                if (Files.isRegularFile(entry, LinkOption.NOFOLLOW_LINKS) && Files.size(entry) <= MAX_BYTES) {
                     paths.add(entry);
                 }
             }
@@ -71,7 +70,7 @@ public final class NodeSetup {
 
         if (context.isComposeService()) {
             ProjectSetup project = ProjectSetup.of(context, deadline);
-            list = list.with(Item.DATA, project.data());
+            list = list.with(Item.DATA, project.data()).with(Item.VOLUME, project.volumes());
             for (Path path : project.files()) {
                 (isSmall(path) ? paths : omitted).add(path);
             }

@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What an empty host needs besides the files of a node's setup, as lines of {@code KEY=VALUE}. A recipe prints the first six keys. */
+/** What an empty host needs besides the files of a node's setup, as lines of {@code KEY=VALUE}. A recipe prints the keys up to {@code PACKAGE}. */
 public record SetupList(List<String> lines) {
     /** Its name in a snapshot. */
     public static final String ENTRY = "setup.txt";
@@ -26,9 +26,11 @@ public record SetupList(List<String> lines) {
         UNIT,
         /** A package, as {@code NAME}; or the product's own, as {@code NAME=VERSION}. */
         PACKAGE,
+        /** The directory of a Docker volume with data, which only Docker creates. */
+        VOLUME,
         /** A unit that is enabled. */
         ENABLED,
-        /** A line of {@code /etc/passwd}, or of {@code /etc/group}, for an owner of files. */
+        /** A line of {@code /etc/passwd}, or of {@code /etc/group}, for an owner of files and its groups. */
         USER,
         GROUP,
         /** The agent's configuration file. */

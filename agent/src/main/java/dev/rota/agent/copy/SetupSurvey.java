@@ -71,8 +71,8 @@ final class SetupSurvey {
                 .strip();
     }
 
-    /** Adds the users and groups that own files of a tree. */
-    static SetupList withOwners(SetupList list, Path tree) throws IOException {
+    /** Adds the users and groups that own files of a tree, and the other groups of those users. */
+    static SetupList withOwners(SetupList list, Path tree) throws IOException, InterruptedException {
         Set<String> uids = new HashSet<>();
         Set<String> gids = new HashSet<>();
         FileTrees.visit(tree, (file, found) -> {
@@ -83,7 +83,10 @@ final class SetupSurvey {
             return true;
         });
         List<String> users = entries("/etc/passwd", uids);
-        users.forEach(user -> gids.add(user.split(":", -1)[3]));
+        for (String user : users) {
+            String name = user.substring(0, user.indexOf(':'));
+            gids.addAll(List.of(HostCommands.output("id", "-G", "--", name).strip().split(" ", -1)));
+        }
         return list.with(Item.USER, users).with(Item.GROUP, entries("/etc/group", gids));
     }
 

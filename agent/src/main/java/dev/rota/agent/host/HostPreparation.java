@@ -1,5 +1,7 @@
 package dev.rota.agent.host;
 
+import com.google.common.collect.Iterables;
+
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.FailureLine;
@@ -77,7 +79,7 @@ record HostPreparation(SetupCopies repository, SetupCopy copy, PrintWriter out) 
         if (record().has(Mark.BEGUN)) {
             return;
         }
-        for (Path directory : copy.list().paths(Item.DATA)) {
+        for (Path directory : Iterables.concat(copy.list().paths(Item.DATA), copy.list().paths(Item.VOLUME))) {
             if (hasFiles(directory)) {
                 record().set(Mark.SURVIVED, directory + " is not empty");
             }
@@ -111,16 +113,18 @@ record HostPreparation(SetupCopies repository, SetupCopy copy, PrintWriter out) 
         if (!record().has(Mark.FILES)) {
             HostUsers.create(copy.list());
             installPackages();
+            HostUsers.addToGroups(copy.list());
             HostUsers.adapt(copy.list(), copy.tree());
-            restoreRelease(scratch);
+            restoreRelease(scratch.resolve("release"));
             restoreFiles(true);
             removeDisabledLinks();
-            enableUnits();
+            reloadUnits();
             record().set(Mark.FILES, "");
         }
         Settings settings = SettingsLoader.load(copy.agent(), new HostChecks(Clock.systemUTC()));
         if (!record().has(Mark.PREPARED)) {
-            runRecipe(settings);
+            runRecipe(settings, scratch.resolve("backup"));
+            enableUnits(record().has(Mark.SURVIVED));
             record().set(Mark.PREPARED, "");
         }
         return settings;
@@ -208,16 +212,21 @@ record HostPreparation(SetupCopies repository, SetupCopy copy, PrintWriter out) 
         }
     }
 
-    private void enableUnits() throws IOException, InterruptedException {
+    private void reloadUnits() throws IOException, InterruptedException {
         if (!copy.list().get(Item.UNIT).isEmpty()) {
             var unused = HostCommands.output("systemctl", "daemon-reload");
         }
+    }
+
+    /** Until the node has its data, a reboot must not start the units that the recipe has left stopped. */
+    private void enableUnits(boolean hasData) throws IOException, InterruptedException {
         for (String unit : copy.list().get(Item.ENABLED)) {
-            var unused = HostCommands.output("systemctl", "enable", "--", unit);
+            boolean runs = HostCommands.output("systemctl", "show", "--value", "-p", "ActiveState", "--", unit).strip().equals("active");
+            var unused = HostCommands.output("systemctl", hasData || runs ? "enable" : "disable", "--", unit);
         }
     }
 
-    private void runRecipe(Settings settings) throws IOException, InterruptedException {
+    private void runRecipe(Settings settings, Path scratch) throws IOException, InterruptedException {
         ContextFactory contexts = Wiring.offline(settings);
         contexts.writeFiles();
         StepContext context = contexts.observation();
@@ -231,6 +240,10 @@ record HostPreparation(SetupCopies repository, SetupCopy copy, PrintWriter out) 
         CommandLine line = context.commandLine((Work.Run) context.values().work(command.get()));
         Map<String, String> environment = new TreeMap<>(line.environment());
         environment.put("ROTA_UNITS", String.join(" ", copy.list().get(Item.UNIT)));
+        environment.put("ROTA_SURVIVED", record().read(Mark.SURVIVED));
+        if (settings.recipe().installation().setup().startRestores() && !repository.hasPeers(copy)) {
+            environment.put("ROTA_COPY", repository.fetchBackup(copy, scratch).toString());
+        }
         CommandRunner.Result result = CommandRunner.run(
                 new CommandLine(line.argv(), environment, line.directory(), line.stdin(), RunAs.self()), LIMIT);
         if (result.exit() != 0 || result.timedOut()) {
@@ -252,6 +265,7 @@ record HostPreparation(SetupCopies repository, SetupCopy copy, PrintWriter out) 
         if (context.isComposeService()) {
             ProjectSetup.startOthers(context, true, deadline());
         }
+        enableUnits(true);
         record().set(Mark.DONE, "");
     }
 

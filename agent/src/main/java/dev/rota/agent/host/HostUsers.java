@@ -47,6 +47,17 @@ final class HostUsers {
         }
     }
 
+    /** Restores the users' other groups, such as that of a cache's socket. */
+    static void addToGroups(SetupList list) throws IOException, InterruptedException {
+        for (List<String> user : entries(list.get(Item.USER))) {
+            for (List<String> group : entries(list.get(Item.GROUP))) {
+                if (List.of(group.get(3).split(",", -1)).contains(user.get(0))) {
+                    var unused = HostCommands.output("usermod", "--append", "--groups=" + group.get(0), "--", user.get(0));
+                }
+            }
+        }
+    }
+
     private static void add(Path file, List<String> entry, String program, String idOption, String... options)
             throws IOException, InterruptedException {
         int id = Integer.parseInt(entry.get(2));

@@ -186,7 +186,7 @@ public final class RestoreHostCommand implements Callable<Integer> {
             try {
                 prepared.put(
                         node,
-                        node.prepare(scratch.resolve("release-" + node.copy().node())));
+                        node.prepare(scratch.resolve("node-" + node.copy().node())));
                 node.copy()
                         .agentUnit()
                         .ifPresentOrElse(

@@ -1,5 +1,7 @@
 package dev.rota.agent.host;
 
+import dev.rota.agent.action.archive.ArchiveTrees;
+
 import dev.rota.agent.copy.CopyTags;
 import dev.rota.agent.copy.NodeSetup;
 import dev.rota.agent.copy.ReleaseCopies;
@@ -138,6 +140,12 @@ final class SetupCopies {
     Optional<Snapshot> release(SetupCopy copy) {
         return new ReleaseCopies(copy.backup().getNode(), copy.snapshot().tag(Restic.INSTALLATION), listed.all())
                 .of(copy.backup().getVersion());
+    }
+
+    /** Fetches the unpacked archives of a copy into a new directory, and returns their parent. */
+    Path fetchBackup(SetupCopy copy, Path directory) throws IOException, InterruptedException {
+        restic.restore(copy.snapshot(), List.of(ArchiveTrees.ARCHIVES), directory, bytes -> {});
+        return directory.resolve(ArchiveTrees.ARCHIVES);
     }
 
     void fetchWhole(Snapshot snapshot, Path directory) throws IOException, InterruptedException {

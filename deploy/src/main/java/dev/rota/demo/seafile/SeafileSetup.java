@@ -57,7 +57,7 @@ public class SeafileSetup {
         return List.of(ccnetDatabase, "seafile_db", "seahub_db");
     }
 
-    final List<ReleaseFile> buildReleases(Site site) throws IOException, InterruptedException {
+    public final List<ReleaseFile> buildReleases(Site site) throws IOException, InterruptedException {
         Path directory = Files.createDirectories(site.directory().resolve("artifacts"));
         List<ReleaseFile> releases = new ArrayList<>();
         for (String version : versions) {

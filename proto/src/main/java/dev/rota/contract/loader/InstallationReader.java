@@ -12,7 +12,6 @@ import dev.rota.contract.yaml.YamlNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Reads the keys of {@link Installation}. */
 final class InstallationReader {
@@ -41,14 +40,14 @@ final class InstallationReader {
                         .map(n -> PublicationReader.read(n.map(), templates))
                         .orElse(Publication.NONE),
                 root.get("configuration").map(this::configuration),
-                root.get("setup").map(this::setup).orElse(new Installation.Setup(Optional.empty(), Optional.empty())));
+                root.get("setup").map(this::setup).orElse(Installation.Setup.NONE));
     }
 
     private Installation.Setup setup(YamlNode node) {
         YamlMap map = node.map();
-        map.allowOnly("list", "prepare");
+        map.allowOnly("list", "prepare", "start_restores");
         return new Installation.Setup(
-                map.get("list").map(requests::command), map.get("prepare").map(requests::command));
+                map.get("list").map(requests::command), map.get("prepare").map(requests::command), map.get("start_restores").map(YamlNode::bool).orElse(false));
     }
 
     private Installation.SecretFile secretFile(YamlNode node) {

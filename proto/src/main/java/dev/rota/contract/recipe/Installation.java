@@ -36,8 +36,11 @@ public record Installation(
      *
      * @param list prints what it needs, while the product runs
      * @param prepare makes the new host ready for the restore, as root
+     * @param startRestores whether the first start after that brings the node's data, so that no restore or join is planned
      */
-    public record Setup(Optional<Work.Run> list, Optional<Work.Run> prepare) {}
+    public record Setup(Optional<Work.Run> list, Optional<Work.Run> prepare, boolean startRestores) {
+        public static final Setup NONE = new Setup(Optional.empty(), Optional.empty(), false);
+    }
 
     /**
      * A file on the node that holds secrets.

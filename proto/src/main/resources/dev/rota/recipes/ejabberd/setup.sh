@@ -19,12 +19,19 @@ list() {
       # The drivers of databases are optional packages.
       printf 'needs=%s\n' /usr/lib/erlang/lib/p1_pgsql*/ebin/*.app /usr/lib/erlang/lib/p1_mysql*/ebin/*.app /usr/lib/erlang/lib/p1_sqlite3*/ebin/*.app
       ;;
+    tree) printf '%s\n' "release=$ROTA_ROOT" "data=$ROTA_SPOOL" "directory=${ROTA_LOG%/*}" "needs=$(readlink -f "$(command -v erl)")" ;;
   esac
 }
 
 # A package starts an empty node, which must take no client.
 prepare() {
-  in_compose || sh "$1" stop
+  if in_compose; then
+    # The other nodes accept only this cookie, which was in a volume.
+    # shellcheck disable=SC2016 # expanded in the container
+    tail -n 1 "$ROTA_STATE/cookies" | tr -d '\n' | as_user sh -c 'umask 377 && { [ -e "$HOME/.erlang.cookie" ] || cat >"$HOME/.erlang.cookie"; }'
+  else
+    sh "$1" stop
+  fi
   # Mnesia's file of accounts has less than 6 KB while it is empty.
   if ! in_compose && [ -n "$(find "$ROTA_SPOOL/" -maxdepth 1 -name 'passwd.D*' -size +6k 2>/dev/null)" ]; then
     echo "survived=$ROTA_SPOOL has accounts"

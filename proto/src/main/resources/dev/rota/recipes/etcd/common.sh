@@ -135,7 +135,8 @@ absolute() { case $1 in /* | "") echo "$1" ;; *) echo "$(working_directory)/$1" 
 find_configuration() {
   file=
   file=$(absolute "$(setting config-file)")
-  if in_compose && [ -n "$file" ]; then file=/proc/$server/root$file; fi
+  in_compose && [ -n "$file" ] || return 0
+  if [ -n "$server" ]; then file=/proc/$server/root$file; else file=$(compose path "$file"); fi
 }
 
 data_directory() { data=$(setting data-dir) && absolute "${data:-$ROTA_MEMBER.etcd}"; }

@@ -173,6 +173,15 @@ list_service() {
   { environment_files && unit_files | sed 'p; s|$|.d/*.conf|'; } | sed 's/^/startup_file=/'
 }
 
+# The lines of setup.list for the programs and how they are started. The caller sources setup.sh.
+list_installation() {
+  case $ROTA_LAYOUT in
+    package) setup_list_package "$ROTA_PACKAGE" ;;
+    tree) echo "release=$ROTA_ROOT" ;;
+  esac
+  printf '%s\n' "unit=$ROTA_UNIT" "file=$ROTA_COMMAND" "directory=${ROTA_PID%/*}" "directory=${ROTA_LOG%/*}"
+}
+
 # The line of configuration.status for an edit of the unit that systemd has not read, and that a manual restart has therefore missed.
 service_status() {
   case $ROTA_CHANGED in */etc/systemd/system/*) ! unit_is_stale || echo "restart=the unit $ROTA_UNIT" ;; esac

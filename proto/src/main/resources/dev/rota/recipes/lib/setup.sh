@@ -5,6 +5,10 @@
 #   setup_database [NAME]...      for `prepare`: starts that server, and creates the account and the databases (default: $database).
 #                                 Prints survived=REASON instead if the data is still there
 
+# The units that may stand in front of a web application, or serve as its cache.
+# shellcheck disable=SC2034 # for the caller
+neighbours='apache2.service httpd.service nginx.service redis-server.service redis.service memcached.service'
+
 # setup_list_package NAME: the product's own package, in its installed release.
 setup_list_package() {
   dpkg-query --show --showformat 'package=${Package}=${Version}\n' "$1" 2>/dev/null ||
@@ -37,6 +41,13 @@ setup_list_units() {
 setup_restart_units() {
   for unit; do
     case " $ROTA_UNITS " in *" $unit "*) systemctl restart -- "$unit" || fail "$unit does not start; see its log" ;; esac
+  done
+}
+
+# setup_move_aside PATH...: what a new package has created, or what the other nodes have in a newer state.
+setup_move_aside() {
+  for path; do
+    [ ! -e "$path" ] || mv -T -- "$path" "$path.replaced-$(date +%s)" || fail "cannot move $path aside"
   done
 }
 

@@ -9,9 +9,6 @@ case $2 in pgsql) type=postgresql label='the database' ;; sqlite) type=sqlite ;;
 
 fail() { printf 'error: %s\n' "$*" >&2; exit 1; }
 
-# Those that may stand in front of PHP, or serve as its cache.
-neighbours='apache2.service httpd.service nginx.service redis-server.service redis.service memcached.service'
-
 list() {
   printf '%s\n' "release=$root" "directory=$root/data" "file=$root/config" "file=$secret" "needs=$(command -v "$php")" \
     file=/etc/php file=/etc/php.ini file=/etc/php.d file=/etc/php-fpm.d "file=/var/spool/cron/crontabs/$(id -un)" "needs=$(command -v crontab)"

@@ -35,9 +35,10 @@ import java.util.stream.Stream;
  *
  * @param files the Compose files, and the files and read-only directories that the containers get from the host
  * @param data the directories that the containers write to
+ * @param volumes the directories of the named volumes that they write to
  * @param records their content, by their path
  */
-public record ProjectSetup(List<Path> files, List<Path> data, Map<Path, String> records) {
+public record ProjectSetup(List<Path> files, List<Path> data, List<Path> volumes, Map<Path, String> records) {
     /** The images of the services that run beside those which Rota stops, such as a proxy, or a database that is dumped. */
     private static final String OTHER_IMAGES = "other-images";
 
@@ -75,13 +76,16 @@ public record ProjectSetup(List<Path> files, List<Path> data, Map<Path, String> 
         writers.addAll(service.graph().usedBy(services));
         ServiceMounts mounts = new ServiceMounts(service);
         List<Path> skipped = mounts.skipped();
-        List<Path> data = service.mounts(service.containers(only(writers, service.servicesWithContainer()))).stream()
-                .filter(mount ->
-                        mount.kind() == HostMount.Kind.BIND && mount.writable() && !MountRules.isSystem(mount.source()))
-                .map(HostMount::source)
-                .filter(source -> Files.isDirectory(source) && !skipped.contains(HostFiles.real(source)))
+        List<HostMount> written = service.mounts(service.containers(only(writers, service.servicesWithContainer()))).stream()
+                .filter(mount -> mount.writable() && Files.isDirectory(mount.source()))
+                .filter(mount -> !skipped.contains(HostFiles.real(mount.source())))
                 .toList();
-        return new ProjectSetup(files, data, records);
+        List<Path> data = written.stream()
+                .filter(mount -> mount.kind() == HostMount.Kind.BIND && !MountRules.isSystem(mount.source()))
+                .map(HostMount::source)
+                .toList();
+        List<Path> volumes = written.stream().filter(mount -> mount.kind() == HostMount.Kind.VOLUME).map(HostMount::source).toList();
+        return new ProjectSetup(files, data, volumes, records);
     }
 
     private static String images(ManagedService service, Set<String> services) {

@@ -129,10 +129,13 @@ public final class NodeReturnService {
                     .setRequestId(UUID.randomUUID().toString())
                     .setCluster(cluster.name());
             boolean alone = cluster.nodes().size() == 1;
-            String preview = "'rota nodes restore " + node + " --dry-run' shows what a restore would replace";
+            boolean startRestores = recipe.filter(found -> found.installation().setup().startRestores()).isPresent();
+            String preview = (startRestores ? "restore a backup with the product's own procedure" : "'rota nodes restore " + node + " --dry-run' shows what a restore would replace") + ". When the node serves, repeat this command to complete the host";
             if (alone && !q.getSurvived().isEmpty()) {
                 return stopped("its copy was not restored, because data has survived: "
-                        + Text.prefix(q.getSurvived(), 500) + "; " + preview);
+                        + Text.prefix(q.getSurvived(), 500) + ". Start the product on it; otherwise " + preview);
+            } else if (alone && startRestores) {
+                request.setRestart(true);
             } else if (alone) {
                 request.setRestoreNode(node).setRestoreBackup(q.getSnapshot()).setAcceptLoss(true);
             } else if (seen.values().stream().noneMatch(NodeObservation::healthy)) {
@@ -141,7 +144,7 @@ public final class NodeReturnService {
                         + " repeat this command. If all their hosts were lost, run it on each; then " + preview);
             } else if (recipe.filter(RejoinPlanner::supports).isPresent()) {
                 request.addRejoin(node).setAcceptLoss(true);
-            } else if (recipe.filter(found -> found.clustering().dataShared()).isPresent()) {
+            } else if (startRestores || recipe.filter(found -> found.clustering().dataShared()).isPresent()) {
                 request.setRestart(true).addNodes(node);
             } else {
                 return stopped("the recipe " + cluster.recipe()
