@@ -127,6 +127,10 @@ public final class FakeOperator extends RecordingOperator {
         rollout = now;
     }
 
+    public Rollout rollout() {
+        return rollout;
+    }
+
     /** What {@code ControlRollout} answers instead. */
     public void controlled(Rollout after) {
         controlled = Optional.of(after);

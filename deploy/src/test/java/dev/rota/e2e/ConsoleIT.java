@@ -103,7 +103,7 @@ class ConsoleIT {
             admin.open(choices);
             chooseDowngrade();
             admin.follow("#confirm");
-            admin.awaitText("#state", "succeeded");
+            admin.awaitText("#remedy #state", "succeeded");
             assertThat(scene.product().verify("1.0")).isEmpty();
             assertThat(Files.readString(scene.notifications())).contains("remedy: ", "rota rollouts retry shop-1");
         }

@@ -1,5 +1,8 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.service.remedy.RemedyContext;
+import dev.rota.coordinator.service.remedy.RemedyService;
+
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ProgramVersion;
@@ -213,6 +216,7 @@ public final class CoordinatorApp implements AutoCloseable {
                 .unary(NodeReturnGrpc.getBringBackMethod(), returns::bringBack));
         services.add(OperatorServices.reviews(shared.reviews()));
         services.add(OperatorServices.rehearsals(shared.rehearsals()));
+        services.add(OperatorServices.remedies(shared.remedies()));
         services.add(OperatorServices.sources(sources));
         services.addAll(audit.start(peers.clients()::channel, shared.audit(), shared.approvals(), resources));
         Optional<ConsoleServer> console = config.web().isEmpty()
@@ -279,6 +283,7 @@ public final class CoordinatorApp implements AutoCloseable {
                 audit.approvals(gate, api.plans()),
                 new ReviewService(gate, state, reviews, c.clock()),
                 new RehearsalService(gate, state, c.rehearsals()),
+                new RemedyService(new RemedyContext(gate, api, state, c.config(), Optional.of(audit.trail()), c::delay, c.clock())),
                 sources,
                 audit.service(gate),
                 new ConsoleQueries(gate, state, c.config(), peers.catalogue(), c.clock()),

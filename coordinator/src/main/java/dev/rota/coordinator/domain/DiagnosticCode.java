@@ -15,6 +15,7 @@ public enum DiagnosticCode {
     CONFIGURATION,
     COORDINATOR,
     COPY_MISSING,
+    BACKUP_FAILED,
     COPY_DAMAGED,
     DRAINED,
     GATE_NOT_PASSED,

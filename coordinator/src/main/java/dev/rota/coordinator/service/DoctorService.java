@@ -1,10 +1,15 @@
 package dev.rota.coordinator.service;
 
+import dev.rota.coordinator.runtime.doctor.Assessment;
+import dev.rota.coordinator.runtime.doctor.ClusterAssessor;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.service.recovery.ProblemViews;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
+
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
 import dev.rota.contract.version.Version;
-import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
@@ -19,7 +24,6 @@ import dev.rota.coordinator.runtime.doctor.FailoverDoctor;
 import dev.rota.coordinator.runtime.doctor.ManualRepairs;
 import dev.rota.coordinator.runtime.doctor.Repairs;
 import dev.rota.coordinator.runtime.doctor.RunDoctor;
-import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -54,8 +58,8 @@ public final class DoctorService {
     private final ClusterConfig config;
     private final AgentRegistry agents;
     private final Repairs repairs;
+    private final ClusterAssessor assessor;
     private final Doctor doctor;
-    private final ServiceDoctor service;
     private final CalendarDoctor calendar;
     private final RunDoctor runs;
     private final FailoverDoctor failover;
@@ -75,8 +79,7 @@ public final class DoctorService {
             ClusterConfig config,
             AgentRegistry agents,
             Repairs repairs,
-            Doctor doctor,
-            ServiceDoctor service,
+            ClusterAssessor assessor,
             CalendarDoctor calendar,
             RunDoctor runs,
             FailoverDoctor failover,
@@ -95,8 +98,8 @@ public final class DoctorService {
         this.config = config;
         this.agents = agents;
         this.repairs = repairs;
-        this.doctor = doctor;
-        this.service = service;
+        this.assessor = assessor;
+        this.doctor = assessor.doctor();
         this.calendar = calendar;
         this.runs = runs;
         this.failover = failover;
@@ -126,79 +129,63 @@ public final class DoctorService {
                 });
     }
 
-    /** Lists the problems without querying the nodes, for pages that refresh automatically. */
-    public CompletableFuture<Diagnosis> knownProblems(Identity caller, DiagnoseRequest q) {
-        return gate.read(caller, rights -> rights.clusterIfNamed(q.getCluster()), () -> {
-            Diagnosis.Builder all = Diagnosis.newBuilder();
-            for (String cluster : subjects(caller, q)) {
-                all.mergeFrom(diagnose(cluster));
-            }
-            return all.build();
-        });
+    /** The problems that belong to no cluster, without asking anything. An operator of some clusters gets none. */
+    public CompletableFuture<List<Problem>> installationProblems(Identity caller) {
+        return gate.read(caller, Requirement.NONE, () -> gate.rights(caller).limited() ? List.of() : installation());
     }
 
     private List<Inventory.Cluster> clusters(String name) throws Refusal {
         return name.isEmpty() ? config.inventory().clusters() : List.of(config.cluster(name));
     }
 
-    /** Surveys first, so that the other findings rest on fresh observations too. */
+    /** {@code cluster} is empty for all clusters and the installation. */
     private CompletableFuture<Diagnosis> examine(String cluster, Duration callerWaits) {
-        List<Inventory.Cluster> clusters = Futures.unchecked(() -> clusters(cluster));
-        List<CompletableFuture<ServiceDoctor.Result>> surveys = clusters.stream()
-                .map(c ->
-                        service.examine(c, callerWaits).thenCombine(doctor.listModules(c), (result, listed) -> result))
-                .toList();
-        List<CompletableFuture<ServiceDoctor.Result>> results = Stream.concat(
-                        surveys.stream(), clusters.stream().map(copies::examine))
-                .toList();
-        CompletableFuture<Void> answered = CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new));
-        CompletableFuture<Diagnosis.Builder> found = gate.respond(
-                cluster.isEmpty() ? CompletableFuture.allOf(answered, failover.askCoordinators()) : answered, done -> {
-                    Diagnosis.Builder b = Futures.unchecked(() -> diagnose(cluster)).toBuilder();
-                    results.stream().map(CompletableFuture::join).forEach(result -> {
-                        result.findings().forEach(f -> b.addProblems(problem(f)));
-                        b.addAllWarnings(result.warnings());
-                    });
-                    return b;
-                });
-        for (int i = 0; i < clusters.size(); i++) {
-            Inventory.Cluster c = clusters.get(i);
-            CompletableFuture<ServiceDoctor.Result> examined = surveys.get(i);
-            found = found.thenCompose(b -> examined.join().survey().isPresent()
-                    ? recovery.advised(b, c, examined.join().survey().orElseThrow())
-                    : CompletableFuture.completedFuture(b));
+        CompletableFuture<Diagnosis.Builder> all = CompletableFuture.completedFuture(Diagnosis.newBuilder());
+        for (Inventory.Cluster c : Futures.unchecked(() -> clusters(cluster))) {
+            all = all.thenCombine(examine(c, callerWaits), Diagnosis.Builder::mergeFrom);
         }
-        // No remedy concerns these, so they come after the advice.
-        for (Inventory.Cluster c : clusters) {
-            found = found.thenCombine(replaced.problems(c), Diagnosis.Builder::addAllProblems);
+        if (cluster.isEmpty()) {
+            all = gate.respond(all.thenCombine(failover.askCoordinators(), (b, asked) -> b), b -> {
+                copies.coordinator().ifPresent(b::addWarnings);
+                return b.addAllProblems(installation());
+            });
         }
-        return found.thenApply(Diagnosis.Builder::build);
+        // The problem of a script is found with each of its clusters.
+        return all.thenApply(b -> {
+            List<Problem> distinct = b.getProblemsList().stream().distinct().toList();
+            return b.clearProblems().addAllProblems(distinct).build();
+        });
     }
 
-    private Diagnosis diagnose(String cluster) throws Refusal {
-        Diagnosis.Builder b = Diagnosis.newBuilder();
-        clusters(cluster).forEach(c -> {
-            doctor.cluster(c).forEach(f -> b.addProblems(problem(f)));
-            b.addAllWarnings(doctor.lostFixes(c));
-            calendar.cluster(c).forEach(f -> b.addProblems(problem(f)));
-            failover.agents(c).ifPresent(f -> b.addProblems(problem(f)));
-        });
-        runs.findings(cluster).forEach(f -> b.addProblems(problem(f)));
-        certificates.findings().stream()
-                .filter(f -> cluster.isEmpty() || f.cluster().equals(cluster))
-                .forEach(f -> b.addProblems(problem(f)));
-        b.addAllProblems(status.releases().problems(cluster));
-        if (cluster.isEmpty()) {
-            calendar.general().forEach(f -> b.addProblems(problem(f)));
-            doctor.configuration().forEach(f -> b.addProblems(problem(f)));
-            doctor.selfUpgrade().ifPresent(f -> b.addProblems(problem(f)));
-            doctor.gone().forEach(f -> b.addProblems(problem(f)));
-            members.all().forEach(c -> outOfStep(c).ifPresent(b::addProblems));
-            failover.voters().ifPresent(f -> b.addProblems(problem(f)));
-            b.addAllProblems(notifications.problems());
-            copies.coordinator().ifPresent(b::addWarnings);
-        }
-        return b.build();
+    /** Asks the nodes first, so that all findings rest on fresh answers. */
+    private CompletableFuture<Diagnosis> examine(Inventory.Cluster c, Duration callerWaits) {
+        CompletableFuture<ClusterObserver.Report> survey = assessor.service().survey(c, callerWaits)
+                .orElseGet(() -> CompletableFuture.completedFuture(new ClusterObserver.Report(agents.observations(c), Optional.empty())));
+        CompletableFuture<List<String>> copied = copies.refresh(c);
+        return gate.respond(CompletableFuture.allOf(survey, copied, doctor.listModules(c)), asked -> assessor.of(c, survey.join()))
+                .thenCompose(assessment -> recovery.problems(c, survey.join(), assessment)
+                        .thenCombine(replaced.problems(c), (problems, kept) -> Diagnosis.newBuilder()
+                                .addAllProblems(problems)
+                                .addAllProblems(kept)
+                                .addAllWarnings(assessment.warnings())
+                                .addAllWarnings(copied.join())
+                                .build()));
+    }
+
+    private List<Problem> installation() {
+        List<Doctor.Finding> found = new ArrayList<>(calendar.general());
+        Stream.concat(runs.findings("").stream(), certificates.findings().stream())
+                .filter(f -> f.cluster().isEmpty())
+                .forEach(found::add);
+        found.addAll(status.releases().findings(""));
+        found.addAll(doctor.configuration());
+        doctor.selfUpgrade().ifPresent(found::add);
+        found.addAll(doctor.gone());
+        failover.voters().ifPresent(found::add);
+        List<Problem> all = new ArrayList<>(ProblemViews.of(new Assessment(List.of(), found, List.of(), false), List.of()));
+        members.all().forEach(c -> outOfStep(c).ifPresent(all::add));
+        all.addAll(notifications.problems());
+        return all;
     }
 
     /** Starts a repair, or records a manual one. */
@@ -231,7 +218,7 @@ public final class DoctorService {
                         by),
                 left -> {
                     RepairResult.Builder b = RepairResult.newBuilder();
-                    doctor.leftOver(q.getCluster(), left).forEach(f -> b.addLeft(problem(f)));
+                    doctor.leftOver(q.getCluster(), left).forEach(f -> b.addLeft(ProblemViews.of(f)));
                     return b.build();
                 });
     }
@@ -268,10 +255,10 @@ public final class DoctorService {
         RepairResult.Builder b = RepairResult.newBuilder();
         done.rollout().ifPresent(r -> b.setRollout(RolloutViews.rollout(r, clock.now(), agents)));
         for (RepairPlanner.Kept k : done.kept()) {
-            b.addLeft(problem(Doctor.finding(cluster, k.compensation(), Optional.of(k.why()))));
+            b.addLeft(ProblemViews.of(Doctor.finding(cluster, k.compensation(), Optional.of(k.why()))));
         }
         List<Problem> others = new ArrayList<>(found.getProblemsList());
-        done.rollout().ifPresent(r -> doctor.beyond(r).forEach(f -> others.add(problem(f))));
+        done.rollout().ifPresent(r -> doctor.beyond(r).forEach(f -> others.add(ProblemViews.of(f))));
         for (Problem p : others) {
             b.getLeftBuilderList().stream()
                     .filter(l -> p.getRemediesCount() > 0
@@ -284,20 +271,6 @@ public final class DoctorService {
                 b.addLeft(p);
             }
         }
-        return b.build();
-    }
-
-    private static Problem problem(Doctor.Finding f) {
-        Problem.Builder b = Problem.newBuilder()
-                .setId(f.id())
-                .setCluster(f.cluster())
-                .setNode(f.node())
-                .setCode(f.code())
-                .setSentence(f.sentence())
-                .setRollout(f.rollout())
-                .setRepairable(f.repairable())
-                .setAdvice(f.advice());
-        f.since().ifPresent(t -> b.setSince(TimeCodec.timestamp(t)));
         return b.build();
     }
 

@@ -1,5 +1,9 @@
 package dev.rota.coordinator.service;
 
+import dev.rota.coordinator.runtime.doctor.CalendarDoctor;
+import dev.rota.coordinator.runtime.doctor.ClusterAssessor;
+import java.util.List;
+
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -98,9 +102,20 @@ public final class OperatorWiring {
         NotificationService notifications = new NotificationService(gate, c.notifications(), clock);
 
         PlanCheck plans = new PlanCheck(state, new PlanPreviews(config, operations), c.admission());
+        CalendarDoctor calendar = c.newCalendarDoctor();
+        RunDoctor runDoctor = new RunDoctor(state, c.standingScripts(), c.advanceChecks());
+        FailoverDoctor failover = new FailoverDoctor(c.members(), c.agents());
+        CopyDoctor copies = new CopyDoctor(state, config, c.copies());
+        CertificateExpiry certificates = new CertificateExpiry(state, c.members(), c.announcements(), clock);
+        ClusterAssessor assessor = new ClusterAssessor(state, c.agents(), c.newDoctor(), c.newServiceDoctor(), status::alarms, List.of(
+                calendar::cluster,
+                cluster -> failover.agents(cluster).stream().toList(),
+                cluster -> runDoctor.findings(cluster.name()),
+                cluster -> certificates.findings().stream().filter(f -> f.cluster().equals(cluster.name())).toList(),
+                cluster -> status.releases().findings(cluster.name()),
+                cluster -> copies.known(cluster).findings()));
         Adviser adviser = new Adviser(
-                new SituationReader(
-                        state, c.revisions(), c.data(), c.newDoctor(), c.newServiceDoctor(), c.newExplainer(), clock),
+                new SituationReader(state, c.revisions(), c.data(), assessor, c.newExplainer(), clock),
                 new RemedyCheck(
                         plans,
                         new ControlCheck(c.rollouts(), c.recipeAdoption()),
@@ -161,14 +176,13 @@ public final class OperatorWiring {
                         config,
                         c.agents(),
                         c.repairs(),
-                        c.newDoctor(),
-                        c.newServiceDoctor(),
-                        c.newCalendarDoctor(),
-                        new RunDoctor(state, c.standingScripts(), c.advanceChecks()),
-                        new FailoverDoctor(c.members(), c.agents()),
-                        new CopyDoctor(config, c.copies()),
+                        assessor,
+                        calendar,
+                        runDoctor,
+                        failover,
+                        copies,
                         replacedData,
-                        new CertificateExpiry(state, c.members(), c.announcements(), clock),
+                        certificates,
                         c.newAcceptance(),
                         c.newManualRepairs(),
                         coordinators,

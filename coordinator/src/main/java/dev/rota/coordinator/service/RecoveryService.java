@@ -1,5 +1,9 @@
 package dev.rota.coordinator.service;
 
+import dev.rota.coordinator.runtime.doctor.Assessment;
+import dev.rota.coordinator.service.view.ExplanationViews;
+import dev.rota.coordinator.service.recovery.ProblemViews;
+
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.notification.Notification;
@@ -8,7 +12,6 @@ import dev.rota.coordinator.explain.ControlCommand;
 import dev.rota.coordinator.runtime.advice.Advice;
 import dev.rota.coordinator.runtime.advice.AdviceCache;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
-import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
@@ -18,13 +21,11 @@ import dev.rota.coordinator.service.recovery.RecoveryViews;
 import dev.rota.coordinator.service.recovery.RemedyText;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Cluster;
-import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.GetRecoveryRequest;
 import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
-import dev.rota.wire.operator.v1.RemedyStep;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.Status;
 import java.time.Duration;
@@ -90,8 +91,17 @@ public final class RecoveryService {
 
     /** Surveys a cluster, and returns its ways out. */
     public CompletableFuture<Recovery> get(Identity caller, GetRecoveryRequest q) {
-        return gate.read(caller, rights -> rights.cluster(q.getCluster()), () -> config.cluster(q.getCluster()))
-                .thenCompose(advice::fresh)
+        return get(caller, q.getCluster(), advice::fresh);
+    }
+
+    /** The same from a survey that the caller may just have seen. */
+    public CompletableFuture<Recovery> current(Identity caller, String cluster) {
+        return get(caller, cluster, c -> advice.recent(c, OVERVIEW));
+    }
+
+    private CompletableFuture<Recovery> get(Identity caller, String cluster, Function<Inventory.Cluster, CompletableFuture<Advice>> source) {
+        return gate.read(caller, rights -> rights.cluster(cluster), () -> config.cluster(cluster))
+                .thenCompose(source)
                 .thenApply(found -> {
                     Recovery.Builder b = RecoveryViews.of(found).toBuilder();
                     // Otherwise an abort would be accepted, and the step after it denied.
@@ -115,7 +125,7 @@ public final class RecoveryService {
                 && (held || (n.kind() == NotificationKind.FINISHED && !n.code().equals("succeeded")));
         return recent(applies ? n.clusters().first() : "", EXPLAINING)
                 .thenApply(found -> found.filter(r -> r.getActiveRollout().equals(held ? n.rollout() : ""))
-                        .flatMap(r -> best(r.getRemediesList()))
+                        .flatMap(r -> ProblemViews.best(r.getRemediesList()))
                         .map(RemedyText::notice)
                         .orElse(""));
     }
@@ -150,14 +160,26 @@ public final class RecoveryService {
         return within(cluster, c -> advice.recent(c, OVERVIEW), EXPLAINING);
     }
 
+    /** The problems of recent advice, or else those that are known without a survey. */
+    private List<Problem> problems(String cluster, Optional<Recovery> found) {
+        return found.map(Recovery::getFindingsList)
+                .or(() -> config.inventory().cluster(cluster).map(c -> ProblemViews.of(advice.known(c), List.of())))
+                .orElse(List.of());
+    }
+
     /** An explanation that is {@code polled} neither waits for a survey nor causes one each time. */
-    CompletableFuture<Explanation> advised(Explanation why, String cluster, boolean polled) {
-        return (polled ? recent(cluster, PAGE) : current(known(cluster).filter(advice::troubled)))
-                .thenApply(found -> found.map(r -> why.toBuilder()
-                                .clearAnswers()
-                                .addAllAnswers(answers(r, why.getAnswersList()))
-                                .build())
-                        .orElse(why));
+    CompletableFuture<Explanation> advised(Explanation why, ExplanationViews.Subject subject, boolean polled) {
+        String cluster = subject.cluster();
+        return (polled ? recent(cluster, PAGE) : current(known(cluster).filter(advice::troubled))).thenApply(found -> {
+            List<Problem> problems = problems(cluster, found);
+            Explanation all = subject.idle() ? ProblemViews.explained(why, problems) : why;
+            boolean takesRemedies = !subject.idle() || !all.getCode().isEmpty();
+            return all.toBuilder()
+                    .addAllProblems(problems)
+                    .clearAnswers()
+                    .addAllAnswers(found.filter(any -> takesRemedies).map(r -> answers(r, all.getAnswersList())).orElse(all.getAnswersList()))
+                    .build();
+        });
     }
 
     CompletableFuture<Rollout> advised(Rollout rollout) {
@@ -176,54 +198,24 @@ public final class RecoveryService {
         CompletableFuture<Status.Builder> all =
                 CompletableFuture.completedFuture(status.toBuilder().clearClusters());
         for (Cluster c : status.getClustersList()) {
-            all = all.thenCombine(
-                    recent(status.getMayBeOld() ? "" : c.getName(), OVERVIEW),
-                    (b, found) -> b.addClusters(found.flatMap(r -> best(r.getRemediesList()))
-                            .map(remedy -> c.toBuilder().setRemedy(remedy).build())
-                            .orElse(c)));
+            all = all.thenCombine(recent(status.getMayBeOld() ? "" : c.getName(), OVERVIEW), (b, found) -> {
+                Cluster.Builder advised = c.toBuilder().addAllProblems(problems(c.getName(), found));
+                found.flatMap(r -> ProblemViews.best(r.getRemediesList())).ifPresent(advised::setRemedy);
+                return b.addClusters(advised);
+            });
         }
         return all.thenApply(Status.Builder::build);
     }
 
-    /** Adds a cluster's remedies to its first problem, or to the warning about its different releases. */
-    CompletableFuture<Diagnosis.Builder> advised(
-            Diagnosis.Builder b, Inventory.Cluster cluster, ClusterObserver.Report survey) {
-        Optional<Problem.Builder> first = b.getProblemsBuilderList().stream()
-                .filter(p -> p.getCluster().equals(cluster.name()))
-                .findFirst();
-        int mixed = ServiceDoctor.mixed(cluster, survey)
-                .map(b.getWarningsList()::indexOf)
-                .orElse(-1);
-        if (known(cluster.name()).isEmpty() || (first.isEmpty() && mixed < 0)) {
-            return CompletableFuture.completedFuture(b);
+    /** The problems that the doctor's survey shows, with their remedies. */
+    CompletableFuture<List<Problem>> problems(Inventory.Cluster cluster, ClusterObserver.Report survey, Assessment assessment) {
+        List<Problem> unadvised = ProblemViews.of(assessment, List.of());
+        if (known(cluster.name()).isEmpty() || (assessment.trouble().isEmpty() && !advice.troubled(cluster))) {
+            return CompletableFuture.completedFuture(unadvised);
         }
         return advice.from(cluster, CompletableFuture.completedFuture(survey))
-                .thenApply(RecoveryViews::of)
-                .thenApply(r -> {
-                    first.ifPresent(p -> p.addAllRemedies(r.getRemediesList()));
-                    best(r.getRemediesList()).ifPresent(remedy -> {
-                        String sentence = RemedyText.sentence(remedy);
-                        if (first.isEmpty()) {
-                            b.setWarnings(mixed, b.getWarnings(mixed) + "; " + sentence);
-                        } else if (!advises(first.get(), remedy)) {
-                            first.get()
-                                    .setAdvice(
-                                            first.get().getRepairable()
-                                                    ? sentence
-                                                    : sentence + ". Otherwise: "
-                                                            + first.get().getAdvice());
-                        }
-                    });
-                    return b;
-                })
-                .exceptionally(logged -> b);
-    }
-
-    /** Whether the problem's own advice already names the remedy's commands. */
-    private static boolean advises(Problem.Builder problem, Remedy remedy) {
-        return RefusalCode.DATA_UNKNOWN.matches(problem.getCode())
-                ? remedy.getStepsList().stream().allMatch(RemedyStep::hasAccept)
-                : problem.getRepairable() && remedy.getStepsList().stream().allMatch(RemedyStep::hasRepair);
+                .thenApply(found -> RecoveryViews.of(found).getFindingsList())
+                .exceptionally(logged -> unadvised);
     }
 
     /** Fails with the refusal, and with what works instead. {@code rollback} means that the request was for one. */
@@ -237,7 +229,7 @@ public final class RecoveryService {
         Optional<Inventory.Cluster> subject = known(cluster).filter(c -> rollback || advice.troubled(c));
         return current(subject).thenCompose(found -> {
             Optional<Remedy> remedy = found.flatMap(
-                    r -> best(rollback && mayAdviseDowngrade(r) ? r.getRollbacksList() : r.getRemediesList()));
+                    r -> ProblemViews.best(rollback && mayAdviseDowngrade(r) ? r.getRollbacksList() : r.getRemediesList()));
             return CompletableFuture.failedFuture(remedy.map(r -> no.with("Instead, " + RemedyText.sentence(r), remedy))
                     .orElse(
                             subject.isPresent() && found.isEmpty()
@@ -251,11 +243,6 @@ public final class RecoveryService {
         return r.getRollbacksCount() > 0 && r.getLaterChange().isEmpty();
     }
 
-    /** The best remedy, unless it is manual work, which the response describes already. */
-    private static Optional<Remedy> best(List<Remedy> remedies) {
-        return remedies.stream().findFirst().filter(r -> r.getStepsCount() > 0);
-    }
-
     /** Programs run the command of an answer such as "rollback", so it stays the one that asks no question. */
     private static String command(Remedy remedy) {
         return remedy.getStepsCount() == 1
@@ -266,7 +253,7 @@ public final class RecoveryService {
 
     /** The remedies, then the hints. Controls that the adviser has not accepted are left out. */
     private static List<Answer> answers(Recovery r, List<Answer> unchecked) {
-        if (best(r.getRemediesList()).isEmpty()) {
+        if (ProblemViews.best(r.getRemediesList()).isEmpty()) {
             return unchecked;
         }
         Map<String, Answer> all = new LinkedHashMap<>();

@@ -68,6 +68,6 @@ public final class StatusService {
 
     private CompletableFuture<Explanation> explain(Identity caller, ExplainRequest q, boolean polled) {
         return gate.read(caller, rights -> rights.subject(q.getSubject()), () -> explanations.of(q.getSubject()))
-                .thenCompose(why -> recovery.advised(why, explanations.cluster(why), polled));
+                .thenCompose(why -> recovery.advised(why, explanations.subject(why), polled));
     }
 }

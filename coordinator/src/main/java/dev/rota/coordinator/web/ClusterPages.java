@@ -1,5 +1,7 @@
 package dev.rota.coordinator.web;
 
+import dev.rota.wire.operator.v1.Problem;
+
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.ReleaseSourceService;
@@ -12,10 +14,6 @@ import dev.rota.coordinator.web.view.Slice;
 import dev.rota.wire.operator.v1.CheckReleasesRequest;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.ClusterReleases;
-import dev.rota.wire.operator.v1.DiagnoseRequest;
-import dev.rota.wire.operator.v1.Diagnosis;
-import dev.rota.wire.operator.v1.ExplainRequest;
-import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.ListNodesRequest;
@@ -24,7 +22,6 @@ import dev.rota.wire.operator.v1.Node;
 import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.Status;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -46,22 +43,10 @@ final class ClusterPages {
         Status status = visit.read(api.status()::getStatus, GetStatusRequest.getDefaultInstance());
         // A status can be stale. These reads fail unless a majority confirms the leader.
         List<Summary> plans = visit.read(queries::openPlans);
-        Diagnosis diagnosis = visit.read(api.doctor()::knownProblems, DiagnoseRequest.getDefaultInstance());
-        Map<String, Explanation> waits = new HashMap<>();
-        for (Cluster cluster : status.getClustersList()) {
-            if (!cluster.getActiveRollout().isEmpty()) {
-                waits.put(
-                        cluster.getName(),
-                        visit.read(
-                                api.status()::explainAtOnce,
-                                ExplainRequest.newBuilder()
-                                        .setSubject(cluster.getActiveRollout())
-                                        .build()));
-            }
-        }
+        List<Problem> others = visit.read(api.doctor()::installationProblems);
         return visit.page(
                 "overview",
-                Map.of("status", status, "plans", plans, "attention", Attention.of(status, waits, plans, diagnosis)));
+                Map.of("status", status, "plans", plans, "attention", Attention.of(status, plans, others)));
     }
 
     Reply cluster(Visit visit) throws Refusal {

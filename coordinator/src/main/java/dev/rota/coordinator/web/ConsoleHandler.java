@@ -72,6 +72,7 @@ public final class ConsoleHandler extends Handler.Abstract {
         routes.put("POST /clusters/*/fetch", plans::fetchAndCreate);
         routes.put("GET /clusters/*/recover", recovery::show);
         routes.put("POST /clusters/*/recover", recovery::perform);
+        routes.put("GET /clusters/*/remedy", recovery::follow);
         routes.put("GET /plans/*", plans::show);
         routes.put("GET /plans/*/apply", plans::confirmApply);
         routes.put("POST /plans/*/apply", plans::apply);

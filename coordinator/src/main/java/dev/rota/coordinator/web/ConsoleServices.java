@@ -1,5 +1,7 @@
 package dev.rota.coordinator.web;
 
+import dev.rota.coordinator.service.remedy.RemedyService;
+
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.service.OperatorApi;
@@ -19,6 +21,7 @@ public record ConsoleServices(
         ApprovalService approvals,
         ReviewService reviews,
         RehearsalService rehearsals,
+        RemedyService remedies,
         ReleaseSourceService sources,
         AuditService audit,
         ConsoleQueries queries,

@@ -96,11 +96,8 @@ final class Exchange {
             }
             call.succeeded();
             return result;
-        } catch (Refusal e) {
-            call.failed(outcome(e), e.code().isEmpty() ? e.kind().name() : e.code(), String.valueOf(e.getMessage()));
-            throw e;
-        } catch (RuntimeException e) {
-            call.failed(AuditEvent.Outcome.UNKNOWN, "INTERNAL", "the request failed unexpectedly");
+        } catch (Refusal | RuntimeException e) {
+            call.failed(e);
             throw e;
         }
     }
@@ -109,14 +106,6 @@ final class Exchange {
     Refusal denied(Optional<Identity> caller, String method, String why) {
         trail.call(caller, source(), "console", method).failed(AuditEvent.Outcome.DENIED, "PERMISSION_DENIED", why);
         return new Refusal(Refusal.Kind.DENIED, why);
-    }
-
-    private static AuditEvent.Outcome outcome(Refusal e) {
-        return switch (e.kind()) {
-            case DENIED -> AuditEvent.Outcome.DENIED;
-            case USAGE, NOT_FOUND, REFUSED -> AuditEvent.Outcome.REFUSED;
-            case UNAVAILABLE -> AuditEvent.Outcome.UNKNOWN;
-        };
     }
 
     private String source() {

@@ -1,35 +1,38 @@
 package dev.rota.coordinator.web;
 
+import dev.rota.wire.operator.v1.FollowRemedyRequest;
+import dev.rota.wire.operator.v1.RemedyProgress;
+import dev.rota.wire.operator.v1.TakeRemedyRequest;
+
+import dev.rota.coordinator.service.console.ConsoleQueries;
+import java.util.List;
+import com.google.common.collect.Lists;
+import java.util.Optional;
+import dev.rota.summary.RemedyResults;
+import dev.rota.coordinator.service.remedy.RemedyService;
+
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.coordinator.runtime.request.Steps;
 import dev.rota.coordinator.service.OperatorApi;
-import dev.rota.coordinator.service.stream.Subscription;
+import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
 import dev.rota.coordinator.web.view.Action;
 import dev.rota.coordinator.web.view.Links;
 import dev.rota.coordinator.web.view.RemedyActions;
-import dev.rota.wire.operator.v1.ApplyPlanRequest;
-import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetRecoveryRequest;
-import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
-import dev.rota.wire.operator.v1.RemedyStep;
-import dev.rota.wire.operator.v1.RepairResult;
-import dev.rota.wire.operator.v1.Rollout;
-import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
-/** Shows a cluster's checked remedies, and sends the steps of the chosen one as ordinary requests. */
+/** Shows a cluster's checked remedies, and follows the chosen one. */
 final class RecoveryPages {
-    /** How long a request waits for an abort to undo its side effects. */
-    private static final Duration ABORT_WAIT = Duration.ofSeconds(45);
-
     private final OperatorApi api;
+    private final RemedyService remedies;
+    private final ConsoleQueries queries;
 
     RecoveryPages(ConsoleServices services) {
         this.api = services.api();
+        this.remedies = services.remedies();
+        this.queries = services.queries();
     }
 
     Reply show(Visit visit) throws Refusal {
@@ -47,118 +50,29 @@ final class RecoveryPages {
         Remedy remedy = chosen(visit, advice);
         if (!RemedyActions.confirmation(advice.getCluster(), remedy).seen().equals(visit.field("seen"))) {
             throw refusal("the cluster has changed since this page was shown, so nothing was done");
-        } else if (remedy.getPrecondition().getBlocks()) {
-            throw refusal("first " + remedy.getPrecondition().getSentence());
-        } else if (!remedy.getLoses().isEmpty() && !visit.field("accept-loss").equals("on")) {
-            throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.DATA_LOST, "this loses " + remedy.getLoses());
-        } else if (remedy.getNeedsReason() && visit.field("reason").isBlank()) {
-            throw new Refusal(Refusal.Kind.USAGE, "this choice needs a reason");
         }
-        String next = Links.recovery(advice.getCluster(), "");
-        for (int i = 0; i < remedy.getStepsCount(); i++) {
-            if (i > 0) {
-                awaitEnd(visit, advice.getActiveRollout());
-            }
-            next = send(visit, remedy.getSteps(i));
-        }
-        return Reply.redirect(next);
+        RemedyProgress progress = visit.change("TakeRemedy", remedies::take, TakeRemedyRequest.newBuilder()
+                .setRequestId(Visit.requestId())
+                .setCluster(advice.getCluster())
+                .setRemedy(remedy)
+                .setAcceptLoss(visit.field("accept-loss").equals("on"))
+                .setReason(visit.field("reason"))
+                .setAttended(true)
+                .build());
+        Optional<String> onlyPage = progress.getResultsList().stream()
+                .filter(any -> remedy.getStepsCount() == 1 && (!remedy.getPartial() || remedy.getSteps(0).hasPrepare()))
+                .flatMap(result -> RemedyActions.page(result).stream())
+                .findFirst();
+        return Reply.redirect(onlyPage.orElse(Links.with(Links.cluster(advice.getCluster()) + "/remedy", "id", progress.getId())));
     }
 
-    /** Returns the page that shows the step's result. */
-    private String send(Visit visit, RemedyStep step) throws Refusal {
-        String id = Visit.requestId();
-        String reason = visit.field("reason");
-        String choices = Links.recovery(visit.segment(1), "");
-        return switch (step.getRequestCase()) {
-            case CONTROL ->
-                page(visit.change(
-                        "ControlRollout",
-                        api.rollouts()::control,
-                        step.getControl().toBuilder()
-                                .setRequestId(id)
-                                .setReason(given(step.getControl().getReason(), reason))
-                                .build()));
-            case PLAN -> apply(visit, plan(visit, step.getPlan()));
-            case PREPARE -> Links.plan(plan(visit, step.getPrepare()));
-            case APPLY -> apply(visit, step.getApply().getPlanId());
-            case REPAIR -> {
-                RepairResult result = visit.change(
-                        "Repair",
-                        (caller, q) -> api.doctor().repair(caller, q, Duration.ZERO),
-                        step.getRepair().toBuilder().setRequestId(id).build());
-                yield result.hasRollout() ? page(result.getRollout()) : choices;
-            }
-            case ACCEPT -> {
-                var unused = visit.change(
-                        "AcceptNodes",
-                        api.doctor()::accept,
-                        step.getAccept().toBuilder()
-                                .setRequestId(id)
-                                .setReason(reason)
-                                .build());
-                yield choices;
-            }
-            case FINALIZE ->
-                page(visit.change(
-                        "FinalizeRollout",
-                        api.rollouts()::finalizeUpgrade,
-                        step.getFinalize().toBuilder().setRequestId(id).build()));
-            case ADOPT_RECIPE ->
-                page(visit.change(
-                        "AdoptRecipe",
-                        api.rollouts()::adoptRecipe,
-                        step.getAdoptRecipe().toBuilder()
-                                .setRequestId(id)
-                                .setReason(reason)
-                                .build()));
-            case FOLLOW -> Links.rollout(step.getFollow().getRollout());
-            case REQUEST_NOT_SET -> choices;
-        };
-    }
-
-    private static String given(String field, String reason) {
-        return field.equals(Steps.REASON) ? reason : field;
-    }
-
-    private String plan(Visit visit, CreatePlanRequest q) throws Refusal {
-        return visit.change(
-                        "CreatePlan",
-                        api.plans()::create,
-                        q.toBuilder()
-                                .setRequestId(Visit.requestId())
-                                .setPauseWhenPrepared(true)
-                                .setAgain(given(q.getAgain(), visit.field("reason")))
-                                .build())
-                .getId();
-    }
-
-    private String apply(Visit visit, String plan) throws Refusal {
-        return page(visit.change(
-                "ApplyPlan",
-                api.rollouts()::apply,
-                ApplyPlanRequest.newBuilder()
-                        .setRequestId(Visit.requestId())
-                        .setPlanId(plan)
-                        .build()));
-    }
-
-    private static String page(Rollout rollout) {
-        return Links.rollout(rollout.getId());
-    }
-
-    private void awaitEnd(Visit visit, String rollout) throws Refusal {
-        Subscription watch = api.streams()
-                .watch(
-                        visit.operator(),
-                        GetRolloutRequest.newBuilder().setRollout(rollout).build(),
-                        seen -> {});
-        boolean ended = Exchange.await(watch.completion()
-                .thenApply(done -> true)
-                .completeOnTimeout(false, ABORT_WAIT.toSeconds(), TimeUnit.SECONDS));
-        watch.cancel();
-        if (!ended) {
-            throw refusal("rollout " + rollout + " is still aborting; choose again when it has ended");
-        }
+    Reply follow(Visit visit) throws Refusal {
+        String cluster = visit.segment(1);
+        RemedyProgress progress = visit.read(
+                remedies::follow, FollowRemedyRequest.newBuilder().setCluster(cluster).setId(visit.field("id")).build());
+        List<String> started = progress.getResultsList().stream().map(result -> RemedyResults.rollout(result).getId()).toList();
+        List<Summary> rollouts = Lists.reverse(visit.read(queries::history)).stream().filter(row -> started.contains(row.id())).toList();
+        return visit.page("remedy", Map.of("cluster", cluster, "progress", progress, "rollouts", rollouts));
     }
 
     private Recovery advice(Visit visit) throws Refusal {

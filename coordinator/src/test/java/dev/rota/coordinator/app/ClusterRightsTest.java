@@ -1,5 +1,8 @@
 package dev.rota.coordinator.app;
 
+import dev.rota.coordinator.service.remedy.RemedyContext;
+import dev.rota.coordinator.service.remedy.RemedyService;
+
 import static dev.rota.coordinator.app.RoleTable.name;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -156,6 +159,7 @@ final class ClusterRightsTest {
                                 c.proposer()),
                         c.clock()),
                 new RehearsalService(gate, c.stateReader(), c.rehearsals()),
+                new RemedyService(new RemedyContext(gate, api, c.stateReader(), c.config(), Optional.empty(), c::delay, c.clock())),
                 OperatorWiring.sources(
                         c,
                         c.startReleases(
@@ -176,6 +180,7 @@ final class ClusterRightsTest {
                 .addService(OperatorServices.approvals(services.approvals()))
                 .addService(OperatorServices.reviews(services.reviews()))
                 .addService(OperatorServices.rehearsals(services.rehearsals()))
+                .addService(OperatorServices.remedies(services.remedies()))
                 .addService(OperatorServices.sources(services.sources()))
                 .addService(OperatorServices.console(
                         services.sessions(), () -> "", new ReportRenderer(services)::compressed))

@@ -105,6 +105,8 @@ final class RoleTable {
     PeerRecords/ForwardAuditEvents   - - - - x -  -
     PlanApprovals/ApprovePlan        - x x - - -  own  audited
     PlanApprovals/RejectPlan         - x x - - -  own  audited
+    Remedies/FollowRemedy            x x x - - -  own
+    Remedies/TakeRemedy              - x x - - -  own  audited
     Rehearsals/CancelRehearsal       - x x - - -  own  audited
     Rehearsals/GetRehearsal          x x x - - -  own
     Rehearsals/OverrideRehearsal     - - x - - -  own  audited

@@ -116,7 +116,10 @@ public final class RecoverCommand extends RecoveryCommand {
         if (remedy.getNeedsReason() && why.isBlank()) {
             throw CommandFailure.of(ExitCode.USAGE, "this choice needs a reason", "give it with --reason TEXT");
         }
-        return runner(client, why).run(yes ? remedy : current(client, remedy));
+        if (!remedy.getLoses().isEmpty() || remedy.getStepsCount() == 0) {
+            requirePermitted(remedy);
+        }
+        return runner(client, why).run(remedy);
     }
 
     private static ExitCode exitCode(Recovery advice) {

@@ -1,5 +1,7 @@
 package dev.rota.cli.command.recovery;
 
+import dev.rota.wire.operator.v1.TakeRemedyRequest;
+
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -46,7 +48,7 @@ abstract class RecoveryCommand extends RemoteCommand {
             try {
                 return converse(client);
             } catch (InterruptedException e) {
-                context().console().note("rota: interrupted; run the command again to continue");
+                context().console().note("rota: interrupted; the coordinator continues what it has begun, and this command shows it again");
                 return ExitCode.INTERRUPTED;
             }
         });
@@ -102,7 +104,8 @@ abstract class RecoveryCommand extends RemoteCommand {
     }
 
     final RemedyRunner runner(OperatorClient client, String reason) {
-        return new RemedyRunner(context(), client, reason, yes ? Optional.empty() : Optional.of(this::confirm));
+        TakeRemedyRequest consent = TakeRemedyRequest.newBuilder().setCluster(cluster).setAcceptLoss(acceptLoss).setReason(reason).build();
+        return new RemedyRunner(context(), client, consent, yes ? Optional.empty() : Optional.of(this::confirm));
     }
 
     /** Whether a remedy needs no question before its preparation, because it asks after it. */
@@ -126,27 +129,6 @@ abstract class RecoveryCommand extends RemoteCommand {
         if (!context().console().confirm(question, context().session().input())) {
             throw CommandFailure.of(ExitCode.REFUSED, "not confirmed");
         }
-    }
-
-    /** The remedy as it is now. A question can stay open for hours: its precondition may be met meanwhile, or its cost may change. */
-    final Remedy current(OperatorClient client, Remedy shown) {
-        Remedy now = all(client.recovery(cluster))
-                .filter(r -> r.getName().equals(shown.getName()) && terms(r).equals(terms(shown)))
-                .findFirst()
-                .filter(r -> !r.hasPrecondition()
-                        || shown.getPrecondition().getBlocks()
-                        || r.getPrecondition().equals(shown.getPrecondition()))
-                .orElseThrow(() -> CommandFailure.refused(
-                                RefusalCode.NOT_NOW.name(),
-                                cluster + " has changed since this was shown, so it was not done")
-                        .hint("run the command again"));
-        requirePermitted(now);
-        return now;
-    }
-
-    private static List<Object> terms(Remedy r) {
-        return List.of(
-                r.getStepsList(), r.getEffect(), r.getLoses(), r.getDowntime().equals("full-stop"), r.getDoubt());
     }
 
     static Optional<Remedy> named(Recovery advice, String name) {

@@ -91,10 +91,6 @@ public final class RollbackCommand extends RecoveryCommand {
                 throw CommandFailure.refused(
                         RefusalCode.NOT_NOW.name(), "the upgrade " + advice.getUpgrade() + " has begun meanwhile");
             }
-            if (runner.stopping() && advice.getRollbacksList().stream().limit(1).anyMatch(RemedyRunner::onlyWaits)) {
-                result = runner.run(advice.getRollbacks(0));
-                continue;
-            }
             if (result == ExitCode.HELD && !mayContinue(advice, taken)) {
                 return result;
             }
@@ -107,7 +103,7 @@ public final class RollbackCommand extends RecoveryCommand {
                 result = runner.runUnconfirmed(best);
             } else {
                 confirm("Roll back to " + advice.getPreviousRelease() + "?");
-                result = runner.run(yes ? best : current(client, best));
+                result = runner.run(best);
             }
             if (result != ExitCode.DONE && result != ExitCode.HELD) {
                 return result;

@@ -8,12 +8,10 @@ import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.plan.PlanView;
 import dev.rota.cli.view.rollout.RecoveryView;
 import dev.rota.contract.protocol.RefusalCode;
-import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
-import dev.rota.wire.operator.v1.RemedyStep;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.HashSet;
 import java.util.Set;
@@ -32,21 +30,15 @@ record UndoDialogue(RecoveryCommand command, CommandContext context, OperatorCli
                 advice.getLaterChange().equals(change) && !advice.getUndone();
                 advice = client.recovery(command.cluster)) {
             Remedy way = advice.getUndo();
-            boolean waits = runner.stopping() && advice.hasUndo() && RemedyRunner.onlyWaits(way);
-            if (!waits) {
-                show(advice);
-                if (!advice.hasUndo()) {
-                    throw noWay(advice);
-                } else if (dryRun) {
-                    return ExitCode.DONE;
-                } else if (!command.mayTake(way, taken, command.cluster + " still has " + change)) {
-                    return ExitCode.HELD;
-                } else if (taken.size() == 1
-                        || way.hasPrecondition()
-                        || way.getDowntime().equals("full-stop")) {
-                    command.confirm("Undo " + change + "?");
-                    way = command.yes ? way : command.current(client, way);
-                }
+            show(advice);
+            if (!advice.hasUndo()) {
+                throw noWay(advice);
+            } else if (dryRun) {
+                return ExitCode.DONE;
+            } else if (!command.mayTake(way, taken, command.cluster + " still has " + change)) {
+                return ExitCode.HELD;
+            } else if (taken.size() == 1 || way.hasPrecondition() || way.getDowntime().equals("full-stop")) {
+                command.confirm("Undo " + change + "?");
             }
             ExitCode result = runner.run(way);
             if (result != ExitCode.DONE) {
@@ -94,11 +86,7 @@ record UndoDialogue(RecoveryCommand command, CommandContext context, OperatorCli
             return ExitCode.DONE;
         }
         command.confirm("Undo " + id + "?");
-        return command.runner(client, "")
-                .run(Remedy.newBuilder()
-                        .addSteps(RemedyStep.newBuilder()
-                                .setApply(ApplyPlanRequest.newBuilder().setPlanId(plan.getId())))
-                        .build());
+        return command.runner(client, "").apply(plan);
     }
 
     /** A change that ended before it reached a node is no longer the last one either, and needs no undo. */

@@ -1,5 +1,8 @@
 package dev.rota.cli.view.admin;
 
+import dev.rota.wire.operator.v1.Problem;
+import dev.rota.summary.ProblemSummaries;
+
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.calendar.FreezesView;
@@ -73,15 +76,7 @@ public final class StatusView {
                                 0,
                                 "Rollback of " + IdFormat.shown(cluster.getActiveRollout()) + " at this point: "
                                         + TextWidth.printable(cluster.getGoingBack())));
-        status.getClustersList()
-                .forEach(cluster -> cluster.getAlarmsList()
-                        .forEach(alarm -> text.line("")
-                                .line(page.paint(Tone.BAD, TextWidth.printable(cluster.getName() + ": " + code(alarm))))
-                                .paragraph(2, rest(alarm))));
         status.getClustersList().forEach(cluster -> attention(cluster, text));
-        status.getClustersList().stream()
-                .filter(Cluster::hasRemedy)
-                .forEach(cluster -> RecoveryView.next(cluster.getName(), cluster.getRemedy(), text));
         if (status.getReleasesCount() > 0) {
             SourcesView.add(status.getReleasesList(), true, text.line(""));
         }
@@ -106,16 +101,6 @@ public final class StatusView {
         }
     }
 
-    private static String code(String alarm) {
-        int colon = alarm.indexOf(':');
-        return colon < 0 ? alarm : alarm.substring(0, colon);
-    }
-
-    private static String rest(String alarm) {
-        int colon = alarm.indexOf(':');
-        return colon < 0 ? "" : alarm.substring(colon + 1).strip();
-    }
-
     private static void attention(Cluster cluster, Text text) {
         cluster.getHotFixesList()
                 .forEach(fix -> text.line("").field("hot fix", TextWidth.printable(cluster.getName() + ": " + fix)));
@@ -137,30 +122,21 @@ public final class StatusView {
                                     + "rota rollouts finalize " + IdFormat.shown(cluster.getFinalizePending()),
                             Tone.WARN);
         }
-        if (cluster.getDrifting() > 0) {
-            text.line("")
-                    .field(
-                            cluster.getName(),
-                            "DRIFT: " + cluster.getDrifting()
-                                    + (cluster.getDrifting() == 1 ? " node differs" : " nodes differ")
-                                    + " from the recorded state: rota nodes " + cluster.getName(),
-                            Tone.BAD);
+        problems(cluster, text);
+    }
+
+    private static void problems(Cluster cluster, Text text) {
+        if (cluster.getProblemsCount() == 0) {
+            return;
         }
-        if (cluster.getStale() > 0) {
-            text.line("")
-                    .field(
-                            cluster.getName(),
-                            "STALE_MODULES: on " + cluster.getStale() + (cluster.getStale() == 1 ? " node" : " nodes")
-                                    + " the module files may be newer than the running code: rota doctor "
-                                    + cluster.getName(),
-                            Tone.BAD);
-        }
-        if (cluster.getLeftOver() > 0) {
-            text.line("")
-                    .field(
-                            cluster.getName(),
-                            "earlier rollouts have leftovers: rota doctor " + cluster.getName(),
-                            Tone.WARN);
+        boolean affectsUsers = cluster.getProblemsList().stream().anyMatch(Problem::getAffectsUsers);
+        text.line("").line(text.page().paint(Tone.BAD, TextWidth.printable(cluster.getName() + " needs an operator" + (affectsUsers ? ", and users may be affected" : ""))));
+        ProblemSummaries.shortened(cluster.getProblemsList(), problem -> problem.getCode() + ": " + problem.getSentence())
+                .forEach(line -> text.paragraph(2, TimeFormat.readable(line)));
+        if (cluster.hasRemedy()) {
+            RecoveryView.next(cluster.getName(), cluster.getRemedy(), text);
+        } else {
+            text.field("advice", cluster.getProblems(0).getAdvice());
         }
     }
 

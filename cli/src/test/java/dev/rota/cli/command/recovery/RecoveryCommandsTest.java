@@ -1,5 +1,14 @@
 package dev.rota.cli.command.recovery;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import dev.rota.wire.operator.v1.FollowRemedyRequest;
+import java.util.Optional;
+import dev.rota.wire.operator.v1.Problem;
+import dev.rota.wire.operator.v1.RemediesGrpc;
+import dev.rota.wire.operator.v1.RemedyProgress;
+import io.grpc.stub.StreamObserver;
+import dev.rota.wire.operator.v1.TakeRemedyRequest;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
@@ -61,7 +70,8 @@ class RecoveryCommandsTest {
             .setRolledBack(true)
             .build();
 
-    private final Harness rota = new Harness();
+    private final Coordinator remedies = new Coordinator();
+    private final Harness rota = new Harness(remedies);
 
     @AfterEach
     void close() {
@@ -152,15 +162,12 @@ class RecoveryCommandsTest {
     @Test
     void aRunningUpgradeIsPausedAndEndedBeforeThePlan() {
         rota.operator.recoveries(trouble(PAUSE), trouble(RESTORE), DONE);
-        rota.operator.controlled(in("pausing"));
-        rota.operator.watchStays(in("paused"));
-        rota.operator.watchStays(in("aborting"), in("aborted"));
         rota.operator.rollout(in("succeeded"));
 
         Harness.Result result = rota.line("rollback chat --yes --accept-loss --output json");
 
         assertThat(result.exitCode()).as(result.err()).isZero();
-        assertThat(changes()).containsExactly("PAUSE", "ABORT", "plan", "apply");
+        assertThat(changes()).containsExactly("PAUSE", "ABORT", "plan");
         assertThat(result.lines()).allMatch(line -> line.startsWith("{") && line.endsWith("}"));
         assertThat(result.lines()).last().asString().contains("\"rolledBack\":true");
     }
@@ -218,14 +225,26 @@ class RecoveryCommandsTest {
     }
 
     @Test
-    void anAnswerDoesNotApplyToAnotherSituation() {
-        for (Remedy.Builder later : List.of(
-                RESTORE.toBuilder().setLoses("more"), RESTORE.toBuilder().setEffect("other nodes"))) {
-            rota.operator.recoveries(trouble(RESTORE), trouble(later.build()));
-            typing("y");
-            assertThat(rota.line("rollback chat --accept-loss").exitCode()).isEqualTo(3);
-        }
-        assertThat(changes()).isEmpty();
+    void theCoordinatorGetsTheRemedyAsItWasShown() {
+        rota.operator.recoveries(trouble(RESTORE), DONE);
+        rota.operator.rollout(in("succeeded"));
+        typing("y");
+
+        assertThat(rota.line("rollback chat --accept-loss").exitCode()).isZero();
+        assertThat(remedies.taken).singleElement().satisfies(q -> {
+            assertThat(q.getRemedy()).isEqualTo(RESTORE);
+            assertThat(List.of(q.getAcceptLoss(), q.getAttended())).containsOnly(true);
+        });
+    }
+
+    @Test
+    void afterAChangeOfTheLeaderTheRollbackContinuesFromItsAdvice() {
+        remedies.state = RemedyProgress.State.STATE_RUNNING;
+        rota.operator.recoveries(trouble(UNDO), trouble(RESTORE), DONE);
+        rota.operator.rollout(in("rolled-back"));
+
+        assertThat(rota.line("rollback chat --yes --accept-loss").exitCode()).isZero();
+        assertThat(changes()).containsExactly("ROLLBACK_ALL", "ABORT", "plan");
     }
 
     @ParameterizedTest
@@ -258,22 +277,6 @@ class RecoveryCommandsTest {
     }
 
     @Test
-    void aPreconditionCanBeMetWhileTheQuestionIsOpen() {
-        Remedy.Builder blocked = RETRY.toBuilder();
-        blocked.getPreconditionBuilder().setBlocks(true);
-        rota.operator.rollout(in("succeeded"));
-
-        rota.operator.recoveries(trouble(blocked.build()));
-        typing("1");
-        assertThat(rota.line("recover chat").exitCode()).isEqualTo(3);
-        rota.operator.recoveries(trouble(blocked.build()), trouble(RETRY), DONE);
-        typing("1");
-        assertThat(rota.line("recover chat").exitCode()).isZero();
-
-        assertThat(changes()).containsExactly("RETRY");
-    }
-
-    @Test
     void theChosenRemedyIsExecutedWithItsReason() {
         RemedyStep.Builder accept = control("ACCEPT_MIGRATION");
         accept.getControlBuilder().setReason("TEXT");
@@ -282,12 +285,12 @@ class RecoveryCommandsTest {
                 remedy("accept-migration", "continue", accept)
                         .setNeedsReason(true)
                         .build());
-        rota.operator.recoveries(advice, advice, DONE);
+        rota.operator.recoveries(advice, DONE);
         rota.operator.rollout(in("succeeded"));
         typing("9\n2\nadded the column");
 
         assertThat(rota.line("recover chat").exitCode()).isZero();
-        assertThat(rota.operator.request(ControlRolloutRequest.class).getReason())
+        assertThat(remedies.taken.get(0).getReason())
                 .isEqualTo("added the column");
     }
 
@@ -297,7 +300,7 @@ class RecoveryCommandsTest {
         Golden.check("recover", rota.line("recover chat").out().stripTrailing() + "\n");
 
         rota.operator.status(Samples.status().toBuilder()
-                .setClusters(0, Samples.status().getClusters(0).toBuilder().setRemedy(RESTORE))
+                .setClusters(0, Samples.status().getClusters(0).toBuilder().setRemedy(RESTORE).addProblems(Problem.newBuilder().setCode("STOPPED")))
                 .build());
         assertThat(rota.line("status").out()).contains(RESTORE.getCommand(), "loses");
     }
@@ -306,7 +309,7 @@ class RecoveryCommandsTest {
     void aWatchEndsWithTheCheckedAnswers() {
         Rollout.Builder advised = Samples.held().toBuilder();
         advised.getHoldBuilder().clearAnswers().addAnswersBuilder().setCommand(RESTORE.getCommand());
-        rota.operator.controlled(Samples.started());
+        remedies.started = Optional.of(Samples.started());
         rota.operator.rollout(advised.build());
         rota.operator.watchStays(Samples.held());
         rota.operator.recoveries(trouble(UNDO));
@@ -316,9 +319,9 @@ class RecoveryCommandsTest {
     }
 
     private List<String> changes() {
-        return rota.operator.requests().stream()
-                .flatMap(RecoveryCommandsTest::change)
-                .toList();
+        Stream<Message> steps = remedies.taken.stream().flatMap(q -> q.getRemedy().getStepsList().stream())
+                .map(step -> step.hasPlan() ? step.getPlan() : step.getControl());
+        return Stream.concat(steps, rota.operator.requests().stream()).flatMap(RecoveryCommandsTest::change).toList();
     }
 
     private static Stream<String> change(Message request) {
@@ -364,5 +367,32 @@ class RecoveryCommandsTest {
                 .setControl(ControlRolloutRequest.newBuilder()
                         .setRollout("chat-7")
                         .setControl(RolloutControl.valueOf("ROLLOUT_CONTROL_" + name)));
+    }
+
+    /** Reports all steps at once, and then behaves like a new leader. */
+    private final class Coordinator extends RemediesGrpc.RemediesImplBase {
+        final List<TakeRemedyRequest> taken = new CopyOnWriteArrayList<>();
+        Optional<Rollout> started = Optional.empty();
+        RemedyProgress.State state = RemedyProgress.State.STATE_UNFINISHED;
+
+        @Override
+        public void takeRemedy(TakeRemedyRequest q, StreamObserver<RemedyProgress> observer) {
+            taken.add(q);
+            RemedyProgress.Builder progress = RemedyProgress.newBuilder().setState(state);
+            for (RemedyStep step : q.getRemedy().getStepsList()) {
+                if (step.getControl().getControl().name().matches(".*(PAUSE|ABORT)")) {
+                    progress.addResultsBuilder().setStopping(in("aborted"));
+                } else {
+                    progress.addResultsBuilder().setWorking(started.orElse(rota.operator.rollout()));
+                }
+            }
+            observer.onNext(progress.build());
+            observer.onCompleted();
+        }
+
+        @Override
+        public void followRemedy(FollowRemedyRequest q, StreamObserver<RemedyProgress> observer) {
+            observer.onError(io.grpc.Status.NOT_FOUND.asRuntimeException());
+        }
     }
 }

@@ -1,5 +1,9 @@
 package dev.rota.coordinator.grpc.operator;
 
+import dev.rota.wire.operator.v1.RemediesGrpc;
+
+import dev.rota.coordinator.service.remedy.RemedyService;
+
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.grpc.transport.ServiceTable;
 import dev.rota.coordinator.security.Identity;
@@ -114,6 +118,12 @@ public final class OperatorServices {
                 .unary(RehearsalsGrpc.getGetRehearsalMethod(), service::get)
                 .unary(RehearsalsGrpc.getCancelRehearsalMethod(), service::cancel)
                 .unary(RehearsalsGrpc.getOverrideRehearsalMethod(), service::override);
+    }
+
+    public static BindableService remedies(RemedyService service) {
+        return new ServiceTable(RemediesGrpc.getServiceDescriptor())
+                .unary(RemediesGrpc.getTakeRemedyMethod(), service::take)
+                .unary(RemediesGrpc.getFollowRemedyMethod(), service::follow);
     }
 
     public static BindableService sources(ReleaseSourceService service) {

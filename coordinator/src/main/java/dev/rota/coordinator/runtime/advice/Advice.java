@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.advice;
 
+import dev.rota.coordinator.runtime.doctor.Assessment;
+
 import dev.rota.coordinator.runtime.advice.model.Remedy;
 import dev.rota.coordinator.runtime.advice.model.Rollbacks;
 import dev.rota.coordinator.runtime.advice.model.Undo;
@@ -10,7 +12,7 @@ import java.util.Set;
 /**
  * What is wrong with a cluster, and the checked ways out.
  *
- * @param problems a few sentences; empty if nothing was found
+ * @param problems the trouble in a few sentences, and what an active rollout waits for
  * @param warnings what the operator should know although no remedy applies
  * @param remedies best first; empty without problems
  * @param shortlist the names of the remedies that are shown by default
@@ -18,6 +20,7 @@ import java.util.Set;
 public record Advice(
         String cluster,
         Optional<String> activeRollout,
+        Assessment assessment,
         List<String> problems,
         List<String> warnings,
         Impact impact,

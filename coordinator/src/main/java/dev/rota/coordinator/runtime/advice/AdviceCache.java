@@ -1,5 +1,8 @@
 package dev.rota.coordinator.runtime.advice;
 
+import dev.rota.coordinator.runtime.doctor.Assessment;
+import dev.rota.coordinator.ledger.ClusterQueue;
+
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
@@ -46,7 +49,7 @@ public final class AdviceCache {
                         .thenCompose(seen -> moving && !moving(cluster)
                                 ? observer.survey(cluster)
                                 : CompletableFuture.completedFuture(seen))
-                        .thenCombine(adviser.situations().doctor().listModules(cluster), (seen, listed) -> seen));
+                        .thenCombine(adviser.situations().assessor().doctor().listModules(cluster), (seen, listed) -> seen));
     }
 
     /** Advice from the caller's survey. */
@@ -94,13 +97,25 @@ public final class AdviceCache {
                 < 0;
     }
 
+    /** The assessment without a survey. Trouble that the last survey has shown stands while the cluster stays as it was. */
+    public Assessment known(Inventory.Cluster cluster) {
+        Assessment now = adviser.situations().assessor().known(cluster);
+        Cached last = completed.get(cluster.name());
+        if (!now.trouble().isEmpty() || last == null || !last.basis().equals(basis(cluster))) {
+            return now;
+        }
+        Assessment surveyed = last.advice().join().assessment();
+        return new Assessment(surveyed.trouble(), now.upkeep(), now.warnings(), surveyed.nobodyServes());
+    }
+
     /** Whether the cluster is held, or is idle with a problem that is known without a survey. */
     public boolean troubled(Inventory.Cluster cluster) {
         return state().active(cluster.name())
+                .filter(r -> !ClusterQueue.waitsToBegin(r))
                 .map(r -> r.status() instanceof RolloutStatus.Held)
                 .orElseGet(() -> cluster.nodeNames().stream()
                                 .anyMatch(node -> agents.node(node).connected())
-                        && !adviser.situations().doctor().cluster(cluster).isEmpty());
+                        && !known(cluster).trouble().isEmpty());
     }
 
     private boolean moving(Inventory.Cluster cluster) {

@@ -60,7 +60,8 @@ public record Adviser(SituationReader situations, RemedyCheck check) {
         undo.flatMap(Undo::way)
                 .filter(way -> s.working().isEmpty() && !s.failingSmokeTests().isEmpty())
                 .filter(way -> reloads.stream().noneMatch(other -> other.type() == way.type()))
-                .ifPresent(way -> checked.add(accepted.size(), way));
+                .ifPresent(way -> checked.add(way));
+        checked.sort(RemedyRanking.preference(s));
         List<Remedy> useful = RemedyFilter.withoutRedundant(s, checked);
         // 'rota rollback' needs these also if nothing is wrong.
         Rollbacks rollbacks = RollbackSearch.find(s, check.plans(), useful);
@@ -77,6 +78,7 @@ public record Adviser(SituationReader situations, RemedyCheck check) {
         return new Advice(
                 s.name(),
                 s.active().map(RolloutState::id),
+                s.assessment(),
                 problems,
                 ProblemSummary.warnings(s),
                 Impact.of(s),
@@ -113,7 +115,7 @@ public record Adviser(SituationReader situations, RemedyCheck check) {
                 .toList();
     }
 
-    /** Adds the remedies that depend on the checked ones. The order of the list decides between remedies of equal rank. */
+    /** Adds the remedies that depend on the checked ones. */
     private List<Remedy> offered(Situation s, List<Remedy> checked, List<Remedy> rollbacks) {
         List<Remedy> offered = new ArrayList<>();
         for (Remedy remedy : RemedyFilter.withoutRivalPlans(checked)) {
@@ -124,24 +126,16 @@ public record Adviser(SituationReader situations, RemedyCheck check) {
         boolean needsNewPlan = s.standsStill()
                 && !s.abortReturnsService()
                 && RemedyFilter.continuation(checked).isEmpty();
-        List<Remedy> finish = needsNewPlan
-                ? new FinishSearch(s, check.plans()).find().stream().toList()
-                : List.of();
-        List<Remedy> back = RemedyFilter.offeredRollbacks(s, rollbacks, offered);
-        // Between equals, keep the direction that the operator has taken.
-        boolean turnedBack = s.unsuccessful().stream()
-                .anyMatch(r -> r.plan().returnsToOlder() || !r.rollbacks().isEmpty());
-        offered.addAll(turnedBack ? back : finish);
-        offered.addAll(turnedBack ? finish : back);
+        offered.addAll(RemedyFilter.offeredRollbacks(s, rollbacks, offered));
+        if (needsNewPlan) {
+            new FinishSearch(s, check.plans()).find().ifPresent(offered::add);
+        }
         new ManualRemedies(s)
                 .find().stream()
                         .filter(manual -> !RemedyFilter.repeatsCompletion(manual, checked))
                         .forEach(manual -> offered.add(RemedyFilter.behindRejoin(s, manual, checked)));
 
-        // Among last resorts, the abort is the one that does no further harm.
-        boolean onlyLastResorts = offered.stream().allMatch(remedy -> remedy.lastResort() || remedy.unrelated());
-        ControlRemedies.abort(s, offered)
-                .ifPresent(abort -> offered.add(onlyLastResorts && abort.lastResort() ? 0 : offered.size(), abort));
+        ControlRemedies.abort(s, offered).ifPresent(offered::add);
         return offered;
     }
 

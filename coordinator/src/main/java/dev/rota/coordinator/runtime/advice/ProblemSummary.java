@@ -1,9 +1,9 @@
 package dev.rota.coordinator.runtime.advice;
 
-import com.google.common.collect.Lists;
+import java.util.stream.Stream;
+
 import com.google.common.collect.Streams;
 import dev.rota.contract.protocol.RefusalCode;
-import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -11,11 +11,9 @@ import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.coordinator.runtime.advice.model.Situation;
 import dev.rota.coordinator.runtime.doctor.Doctor;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Says in a few sentences what is wrong, with at most one for each node. */
 final class ProblemSummary {
@@ -40,11 +38,6 @@ final class ProblemSummary {
                 bySubject.put(subject, finding.sentence());
             }
         }
-        if (s.active().isEmpty() && s.mixedReleases()) {
-            String releases =
-                    Lists.reverse(s.releases()).stream().map(Version::text).collect(Collectors.joining(", "));
-            bySubject.putIfAbsent(RefusalCode.MIXED_VERSIONS.name(), "the nodes have different releases: " + releases);
-        }
         List<String> lines =
                 new ArrayList<>(bySubject.values().stream().limit(MAX_PROBLEMS).toList());
         if (bySubject.size() > MAX_PROBLEMS) {
@@ -53,26 +46,20 @@ final class ProblemSummary {
         return lines;
     }
 
-    /** A partition comes first and drift last, because one is often the cause and the other only a symptom. What an abort would leave over is no problem yet. */
+    /** In a partition every node has drifted, and that adds nothing. The active rollout has its own sentence. */
     private static List<Doctor.Finding> findings(Situation s) {
-        if (!s.standsStill()) {
-            return List.of();
-        }
-        // In a partition every node has drifted, and that adds nothing.
         boolean apart = s.has(HoldCode.MEMBERS_DISAGREE);
-        return s.findings().stream()
-                .filter(finding -> s.active().isEmpty() || finding.id().isEmpty())
-                .filter(finding -> !apart || !RefusalCode.DRIFT.matches(finding.code()))
-                .sorted(Comparator.comparing((Doctor.Finding finding) -> RefusalCode.DRIFT.matches(finding.code()))
-                        .thenComparing(finding -> !finding.code().equals(HoldCode.MEMBERS_DISAGREE.name())))
+        return s.assessment().trouble().stream()
+                .filter(finding -> s.active().filter(r -> r.id().equals(finding.rollout())).isEmpty())
+                .filter(finding -> !apart || !finding.is(RefusalCode.DRIFT))
                 .toList();
     }
 
-    /** What the last rollout has lost and nobody has brought back or accepted. No remedy can, except a restore. */
+    /** What the last rollout has lost and nobody has brought back or accepted. No remedy can, except a restore. The upkeep follows. */
     static List<String> warnings(Situation s) {
-        return Streams.findLast(s.rollouts().stream()).filter(r -> s.active().isEmpty()).stream()
+        Stream<String> losses = Streams.findLast(s.rollouts().stream()).filter(r -> s.active().isEmpty()).stream()
                 .flatMap(r -> CensusResult.stillMissing(r, s.survey().nodes()).stream()
-                        .map(loss -> "since rollout " + r.id() + ": " + loss))
-                .toList();
+                        .map(loss -> "since rollout " + r.id() + ": " + loss));
+        return Stream.concat(losses, s.assessment().upkeep().stream().map(Doctor.Finding::sentence)).toList();
     }
 }

@@ -1,6 +1,8 @@
 package dev.rota.coordinator.runtime.advice;
 
-import dev.rota.coordinator.domain.DiagnosticCode;
+import dev.rota.coordinator.runtime.doctor.Assessment;
+import dev.rota.coordinator.runtime.doctor.ClusterAssessor;
+
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Projection;
@@ -9,25 +11,20 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.advice.model.Situation;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
-import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.doctor.RolloutExplainer;
-import dev.rota.coordinator.runtime.doctor.ServiceDoctor;
 import dev.rota.coordinator.runtime.drift.DataMonitor;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Collects what the adviser needs to know about a cluster. */
 public record SituationReader(
         StateReader state,
         ClusterRecipes recipes,
         DataMonitor data,
-        Doctor doctor,
-        ServiceDoctor service,
+        ClusterAssessor assessor,
         RolloutExplainer explainer,
         Clock clock) {
     Situation read(Inventory.Cluster cluster, ClusterObserver.Report survey) throws Refusal {
@@ -37,7 +34,7 @@ public record SituationReader(
         CoordinatorState aborted = Projection.aborted(
                 current, cluster.name(), abortTime(active, survey).orElse(now));
         CoordinatorState idle = state.assuming(aborted, () -> data.corrected(cluster, survey.nodes()));
-        List<Doctor.Finding> findings = state.assuming(idle, () -> findings(cluster, survey));
+        Assessment afterAbort = state.assuming(idle, () -> assessor.of(cluster, survey));
         return new Situation(
                 cluster,
                 recipes.product(cluster),
@@ -45,15 +42,9 @@ public record SituationReader(
                 active.map(explainer::withCurrentBan),
                 active.map(explainer::why),
                 idle,
-                findings,
+                afterAbort.trouble(),
+                active.isEmpty() ? afterAbort : assessor.of(cluster, survey),
                 now);
-    }
-
-    /** A failed upgrade check concerns the next upgrade, and is no trouble of the running service. */
-    private List<Doctor.Finding> findings(Inventory.Cluster cluster, ClusterObserver.Report survey) {
-        return Stream.concat(doctor.cluster(cluster).stream(), service.findings(cluster, survey).stream())
-                .filter(finding -> !finding.code().equals(DiagnosticCode.CHECK_FAILED.name()))
-                .toList();
     }
 
     /** An observation shows drift only from an older record, so a waiting rollout is taken to end just before the survey. */

@@ -188,6 +188,15 @@ public final class CopyMonitor {
         }
     }
 
+    /** What these nodes have last listed. */
+    public SortedMap<String, BackupList> known(List<String> nodes) {
+        SortedMap<String, BackupList> lists = new TreeMap<>();
+        for (String node : nodes) {
+            Optional.ofNullable(answers.get(node)).flatMap(Answer::list).ifPresent(list -> lists.put(node, list));
+        }
+        return lists;
+    }
+
     /** Empty if the cluster has no repository, or the node's agent has not answered. */
     public Optional<CopyStatus> status(String cluster, String node) {
         return config.copies(cluster)

@@ -1,12 +1,17 @@
 package dev.rota.coordinator.runtime.doctor;
 
-import dev.rota.contract.protocol.DrillOutcome;
+import com.google.common.collect.Lists;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.explain.RolloutDescriptions;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
+import dev.rota.coordinator.runtime.loop.StateReader;
+
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.StepCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
-import dev.rota.coordinator.runtime.agents.ClusterDrills;
 import dev.rota.coordinator.runtime.agents.CopyMonitor;
 import dev.rota.coordinator.runtime.agents.CopyStatus;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
@@ -19,32 +24,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Reports lost copies and failed drills. Copies that have failed or are old are a problem only if the cluster requires them. */
-public final class CopyDoctor {
-    private final ClusterConfig config;
-    private final CopyMonitor copies;
-
-    public CopyDoctor(ClusterConfig config, CopyMonitor copies) {
-        this.config = config;
-        this.copies = copies;
-    }
-
+/** Reports failed backups and drills, and lost copies. Copies that have failed or are old are a problem only if the cluster requires them. */
+public record CopyDoctor(StateReader state, ClusterConfig config, CopyMonitor copies) {
     /** A warning about the copy of the coordinator's own backup. */
     public Optional<String> coordinator() {
         return copies.coordinatorProblem();
     }
 
-    /** Has the nodes read and check the repository now. */
-    public CompletableFuture<ServiceDoctor.Result> examine(Inventory.Cluster cluster) {
+    /** Has the nodes read and check the repository now, and returns the warnings. */
+    public CompletableFuture<List<String>> refresh(Inventory.Cluster cluster) {
         boolean backsUp = config.recipes()
                 .find(cluster.recipe())
                 .filter(recipe -> recipe.phases().containsKey(Phase.BACKUP))
                 .isPresent();
         return copies.listChecked(cluster.name(), backsUp ? cluster.nodeNames() : List.of())
-                .thenApply(lists -> result(cluster.name(), lists));
+                .thenApply(lists -> known(cluster).warnings());
     }
 
-    private ServiceDoctor.Result result(String cluster, Map<String, BackupList> lists) {
+    /** From what the nodes have last listed. */
+    public ServiceDoctor.Result known(Inventory.Cluster c) {
+        String cluster = c.name();
+        Map<String, BackupList> lists = copies.known(c.nodeNames());
         boolean required = config.copies(cluster).filter(CopyPolicy::required).isPresent();
         String backUp = "'rota backup " + cluster + "' makes a new backup and copies it";
         Set<Doctor.Finding> findings = new LinkedHashSet<>();
@@ -64,16 +64,35 @@ public final class CopyDoctor {
                 }
             });
         }
-        ClusterDrills.of(cluster, lists).stream()
-                .limit(1)
-                .filter(drill -> drill.getOutcome().equals(DrillOutcome.FAILED.label()))
-                .forEach(drill -> findings.add(new Doctor.Finding(
+        failed(cluster, false, DiagnosticCode.BACKUP_FAILED, "correct the cause, then run 'rota backup " + cluster + "'")
+                .ifPresent(findings::add);
+        failed(cluster, true, StepCode.DRILL_FAILED,
+                        "correct the cause, then run 'rota backup " + cluster + "' and 'rota backup " + cluster + " --verify'")
+                .ifPresent(findings::add);
+        return new ServiceDoctor.Result(List.copyOf(findings), warnings);
+    }
+
+    /** The latest backup or drill, if it has failed. An upgrade's backup makes up for a failed one. */
+    private Optional<Doctor.Finding> failed(String cluster, boolean drill, Enum<?> code, String advice) {
+        return Lists.reverse(state.get().inOrder()).stream()
+                .filter(r -> r.plan().cluster().equals(cluster) && r.plan().options().verify() == drill)
+                .filter(r -> isFailedBackup(r) || (r.status() instanceof RolloutStatus.Succeeded && (drill || !r.plan().nodesWith(Phase.BACKUP).isEmpty())))
+                .findFirst()
+                .filter(CopyDoctor::isFailedBackup)
+                .map(r -> new Doctor.Finding(
+                        "",
                         cluster,
-                        drill.getNode(),
-                        StepCode.DRILL_FAILED.name(),
-                        "backup " + drill.getBackup() + " has failed its drill: " + drill.getSentence(),
-                        "correct the cause, then run 'rota backup " + cluster + "' and 'rota backup " + cluster
-                                + " --verify'")));
-        return new ServiceDoctor.Result(List.copyOf(findings), warnings, Optional.empty());
+                        "",
+                        code.name(),
+                        RolloutDescriptions.does(r.plan()) + " has failed"
+                                + r.rollbacks().values().stream().findFirst().map(back -> ": " + back.why()).orElse(""),
+                        r.status().endedAt(),
+                        r.id(),
+                        false,
+                        advice));
+    }
+
+    private static boolean isFailedBackup(RolloutState r) {
+        return r.plan().operation() instanceof Operation.Backup && r.status() instanceof RolloutStatus.RolledBack;
     }
 }

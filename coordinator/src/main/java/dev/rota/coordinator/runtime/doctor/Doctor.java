@@ -98,8 +98,12 @@ public final class Doctor {
             boolean repairable,
             String advice) {
         /** A problem of unknown age that no rollout caused, and that Rota cannot repair. */
-        Finding(String cluster, String node, String code, String sentence, String advice) {
+        public Finding(String cluster, String node, String code, String sentence, String advice) {
             this("", cluster, node, code, sentence, Optional.empty(), "", false, advice);
+        }
+
+        public boolean is(Enum<?> cause) {
+            return code.equals(cause.name());
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.doctor;
 
+import dev.rota.coordinator.rollout.state.RolloutState;
+
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -56,40 +58,29 @@ public final class ServiceDoctor {
     }
 
     /** Problems, and warnings that need no repair. */
-    public record Result(
-            List<Doctor.Finding> findings, List<String> warnings, Optional<ClusterObserver.Report> survey) {}
+    public record Result(List<Doctor.Finding> findings, List<String> warnings) {}
+
+    /** Surveys the nodes with the recipe's checks; empty while a rollout is changing them. */
+    public Optional<CompletableFuture<ClusterObserver.Report>> survey(Inventory.Cluster cluster, Duration callerWaits) {
+        return changing(cluster).isPresent()
+                ? Optional.empty()
+                : Optional.of(observer.survey(cluster, checks(cluster, callerWaits)));
+    }
 
     /** The gates of a running rollout check its cluster, and a survey would report their work as problems. */
-    public CompletableFuture<Result> examine(Inventory.Cluster cluster, Duration callerWaits) {
-        return state.get()
-                .active(cluster.name())
-                .filter(r -> r.status().waitsSince().isEmpty() && !Doctor.blockedBeforeTurn(r))
-                .map(r -> CompletableFuture.completedFuture(new Result(
+    public Result examine(Inventory.Cluster cluster, ClusterObserver.Report report) {
+        return changing(cluster)
+                .map(r -> new Result(
                         List.of(),
                         List.of("the nodes of " + cluster.name() + " were not checked, because rollout " + r.id()
-                                + " is running"),
-                        Optional.empty())))
-                .orElseGet(() -> observer.survey(cluster, checks(cluster, callerWaits))
-                        .thenApply(report -> new Examination(cluster, report).result()));
+                                + " is running")))
+                .orElseGet(() -> new Examination(cluster, report).result());
     }
 
-    /** The problems that a survey shows. */
-    public List<Doctor.Finding> findings(Inventory.Cluster cluster, ClusterObserver.Report report) {
-        return new Examination(cluster, report).result().findings();
-    }
-
-    /** The warning for nodes that run different releases. */
-    public static Optional<String> mixed(Inventory.Cluster cluster, ClusterObserver.Report report) {
-        List<String> versions = report.nodes().values().stream()
-                .flatMap(o -> o.version().stream())
-                .distinct()
-                .sorted()
-                .map(String::valueOf)
-                .toList();
-        return versions.size() > 1
-                ? Optional.of(
-                        "the nodes of " + cluster.name() + " run different releases: " + String.join(", ", versions))
-                : Optional.empty();
+    private Optional<RolloutState> changing(Inventory.Cluster cluster) {
+        return state.get()
+                .active(cluster.name())
+                .filter(r -> r.status().waitsSince().isEmpty() && !Doctor.blockedBeforeTurn(r));
     }
 
     private Observe checks(Inventory.Cluster cluster, Duration callerWaits) {
@@ -125,7 +116,6 @@ public final class ServiceDoctor {
                     .forEach(c -> inService.remove(c.node()));
             inService.forEach(this::node);
             configuration();
-            mixed(cluster, report).ifPresent(warnings::add);
             config.recipes()
                     .find(cluster.recipe())
                     .flatMap(recipe -> LoginCoverage.off(
@@ -148,7 +138,7 @@ public final class ServiceDoctor {
                                 "the outside probe fails: " + cause,
                                 "check the service and the probe's target"));
             }
-            return new Result(List.copyOf(findings), List.copyOf(warnings), Optional.of(report));
+            return new Result(List.copyOf(findings), List.copyOf(warnings));
         }
 
         private void membership(List<String> inService) {
@@ -156,13 +146,14 @@ public final class ServiceDoctor {
             if (disagreements.isEmpty()) {
                 return;
             }
+            long releases = report.nodes().values().stream().flatMap(o -> o.version().stream()).distinct().count();
             Optional<String> partition = MembershipCheck.partition(cluster, report.nodes());
             String advice = "see 'rota nodes " + cluster.name()
                     + "', and join the missing nodes with the product's own commands"
                     + (partition.isPresent()
                             ? "; the nodes that join may lose what only they have, so back them up first"
                             : "")
-                    + (mixed(cluster, report).isPresent()
+                    + (releases > 1
                             ? "; if their releases cannot run together, first bring them to one with its own procedure"
                             : "");
             add("", HoldCode.MEMBERS_DISAGREE, partition.orElse(disagreements.get(0)), advice);
@@ -220,7 +211,7 @@ public final class ServiceDoctor {
                             failure.sentence(),
                             suspicion(o, failure),
                             accountHint(o.smoke().get().title(failure.test())) + observe);
-                } else {
+                } else if (o.survey().isPresent()) {
                     warnings.add(failure.sentence());
                 }
             }

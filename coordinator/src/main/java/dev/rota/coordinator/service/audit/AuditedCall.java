@@ -97,6 +97,20 @@ public final class AuditedCall {
         end(new AuditEvent.Result(outcome, code, RequestSummary.clean(detail, MAX_DETAIL)));
     }
 
+    /** Ends the call with a refusal, or with an internal error. */
+    public void failed(Throwable cause) {
+        if (!(cause instanceof Refusal no)) {
+            failed(AuditEvent.Outcome.UNKNOWN, "INTERNAL", "the request failed unexpectedly");
+            return;
+        }
+        AuditEvent.Outcome outcome = switch (no.kind()) {
+            case DENIED -> AuditEvent.Outcome.DENIED;
+            case USAGE, NOT_FOUND, REFUSED -> AuditEvent.Outcome.REFUSED;
+            case UNAVAILABLE -> AuditEvent.Outcome.UNKNOWN;
+        };
+        failed(outcome, no.code().isEmpty() ? no.kind().name() : no.code(), String.valueOf(no.getMessage()));
+    }
+
     private void end(AuditEvent.Result result) {
         if (ended) {
             return;

@@ -38,6 +38,7 @@ public final class AuditedMethods {
             Map.entry("rota.operator.v1.Audit", Set.of("ListAuditEvents")),
             Map.entry("rota.operator.v1.NotesReviews", Set.of("GetReview")),
             Map.entry("rota.operator.v1.WebConsole", Set.of("GetHtmlReport")),
+            Map.entry("rota.operator.v1.Remedies", Set.of("FollowRemedy")),
             Map.entry("rota.operator.v1.Rehearsals", Set.of("GetRehearsal")),
             Map.entry("rota.enrollment.v1.Enrollment", Set.of("GetAuthority")),
             Map.entry("rota.agent.v1.AgentLink", Set.of("Connect", "FetchArtifact", "Identify")),

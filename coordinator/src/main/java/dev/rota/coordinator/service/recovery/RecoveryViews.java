@@ -1,5 +1,7 @@
 package dev.rota.coordinator.service.recovery;
 
+import dev.rota.coordinator.runtime.advice.model.Direction;
+
 import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.runtime.advice.Advice;
 import dev.rota.coordinator.runtime.advice.model.Downtime;
@@ -51,7 +53,7 @@ public final class RecoveryViews {
         for (Obstacle obstacle : rollbacks.obstacles()) {
             b.addObstaclesBuilder().setCode(obstacle.code()).setSentence(obstacle.sentence());
         }
-        return b.build();
+        return b.addAllFindings(ProblemViews.of(advice.assessment(), b.getRemediesList())).build();
     }
 
     private static dev.rota.wire.operator.v1.Remedy.Builder remedy(Advice advice, Remedy remedy) {
@@ -79,6 +81,7 @@ public final class RecoveryViews {
                 .flatMap(plan -> plan.rollbackOf().map(plan::undoCommand));
         boolean bestRollback = advice.rollbacks().ways().stream()
                 .limit(1)
+                .filter(way -> way.direction() != Direction.REPAIR)
                 .anyMatch(way -> way.name().equals(remedy.name()));
         // After a later change, 'rota rollback' alone would undo that one.
         Optional<String> upgrade = advice.laterChange()

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.service.view;
 
+import dev.rota.coordinator.runtime.doctor.Doctor;
+
 import com.google.common.collect.Lists;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.version.Version;
@@ -17,7 +19,6 @@ import dev.rota.coordinator.runtime.planning.PolicyConditions;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.ClusterReleases;
 import dev.rota.wire.operator.v1.Explanation;
-import dev.rota.wire.operator.v1.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -103,56 +104,35 @@ public final class AvailableReleaseViews {
                 .toList();
     }
 
-    /** The withdrawn releases that run, the policies that need an operator, and the scheduled checks that have failed; of all clusters if the name is empty. */
-    public List<Problem> problems(String name) {
-        List<Problem> problems = new ArrayList<>();
-        config.inventory().clusters().stream()
-                .filter(c -> name.isEmpty() || name.equals(c.name()))
-                .forEach(c -> withdrawn(c)
-                        .forEach(sentence -> problems.add(Problem.newBuilder()
-                                .setCluster(c.name())
-                                .setCode(RefusalCode.RELEASE_WITHDRAWN.name())
-                                .setSentence(sentence)
-                                .setAdvice("upgrade to another release, or roll back; 'rota releases list " + c.recipe()
-                                        + "' shows the catalogue")
-                                .build())));
+    /** The withdrawn releases that run, the policies that need an operator, and the scheduled checks that have failed. Without a name: the policies of unknown clusters. */
+    public List<Doctor.Finding> findings(String name) {
+        List<Doctor.Finding> problems = new ArrayList<>();
+        config.inventory().cluster(name).ifPresent(c -> withdrawn(c).forEach(sentence -> problems.add(new Doctor.Finding(
+                name, "", RefusalCode.RELEASE_WITHDRAWN.name(), sentence,
+                "upgrade to another release, or roll back; 'rota releases list " + c.recipe() + "' shows the catalogue"))));
         for (ClusterReleases r : all()) {
             Optional<Inventory.Cluster> cluster = config.inventory().cluster(r.getCluster());
-            Problem.Builder b = Problem.newBuilder().setCluster(r.getCluster());
-            if (cluster.isEmpty()) {
-                b.setCode(DiagnosticCode.CONFIGURATION.name())
-                        .setSentence("a release policy names the unknown cluster " + r.getCluster())
-                        .setAdvice("correct 'policies' in the configuration, and reload it");
-            } else if (r.hasCheckedAt()
-                    && !r.getProblem().isEmpty()
-                    && cluster.flatMap(config.releases()::interval).isPresent()) {
-                b.setCode(DiagnosticCode.SOURCE_FAILED.name())
-                        .setSentence("the available releases are unknown: " + r.getProblem())
-                        .setAdvice("rota releases check " + r.getCluster());
-            } else {
-                b.setCode(r.getPolicyCode())
-                        .setSentence("the release policy needs an operator: " + r.getPolicy())
-                        .setAdvice("rota why " + r.getCluster());
-            }
-            if (!b.getCode().isEmpty() && (name.isEmpty() || name.equals(r.getCluster()))) {
-                problems.add(b.build());
+            boolean sourceFails = r.hasCheckedAt() && !r.getProblem().isEmpty() && cluster.flatMap(config.releases()::interval).isPresent();
+            if (cluster.isEmpty() && name.isEmpty()) {
+                problems.add(new Doctor.Finding(r.getCluster(), "", DiagnosticCode.CONFIGURATION.name(),
+                        "a release policy names the unknown cluster " + r.getCluster(), "correct 'policies' in the configuration, and reload it"));
+            } else if (r.getCluster().equals(name) && sourceFails) {
+                problems.add(new Doctor.Finding(name, "", DiagnosticCode.SOURCE_FAILED.name(),
+                        "the available releases are unknown: " + r.getProblem(), "rota releases check " + name));
+            } else if (r.getCluster().equals(name) && !r.getPolicyCode().isEmpty()) {
+                problems.add(new Doctor.Finding(name, "", r.getPolicyCode(), "the release policy needs an operator: " + r.getPolicy(), ""));
             }
         }
         return problems;
     }
 
-    void explain(Inventory.Cluster cluster, boolean serving, Explanation.Builder b) {
-        withdrawn(cluster).forEach(b::addEvidence);
+    void explain(Inventory.Cluster cluster, Explanation.Builder b) {
         if (!watched(cluster)) {
             return;
         }
         ClusterReleases r = of(cluster.name());
-        String policy = "release policy: " + r.getPolicy()
-                + (r.getPolicyCode().isEmpty() ? "" : " [" + r.getPolicyCode() + "]");
-        if (serving && !r.getPolicyCode().isEmpty()) {
-            b.setWaitingFor("an operator; " + policy);
-        } else if (!r.getPolicy().isEmpty()) {
-            b.addEvidence(policy);
+        if (r.getPolicyCode().isEmpty() && !r.getPolicy().isEmpty()) {
+            b.addEvidence("release policy: " + r.getPolicy());
         }
         if (!r.getProblem().isEmpty()) {
             b.addEvidence("the available releases are unknown: " + r.getProblem());

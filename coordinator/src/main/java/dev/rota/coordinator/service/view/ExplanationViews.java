@@ -3,14 +3,12 @@ package dev.rota.coordinator.service.view;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.calendar.Forecast;
 import dev.rota.coordinator.codec.domain.TimeCodec;
-import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.HostExclusion;
-import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
@@ -98,24 +96,28 @@ public final class ExplanationViews {
         }
     }
 
-    /** The cluster whose remedies belong in an explanation: that of a node with a problem, or of the newest rollout. Empty if there is none. */
-    public String cluster(Explanation why) {
-        String subject = why.getSubject();
-        return state.get()
-                .rollout(subject)
+    /**
+     * Where the problems and remedies of an explanation come from.
+     *
+     * @param cluster empty unless a cluster, its node or its newest rollout is explained
+     * @param idle a cluster or its node is explained, and no rollout is active there
+     */
+    public record Subject(String cluster, boolean idle) {}
+
+    public Subject subject(Explanation why) {
+        String name = why.getSubject();
+        Optional<String> named = config.inventory().clusterOf(name).or(() -> config.inventory().cluster(name)).map(Inventory.Cluster::name);
+        Optional<String> ofNewest = state.get()
+                .rollout(name)
                 .map(r -> r.plan().cluster())
                 .filter(cluster -> state.get().inOrder().stream()
-                                .dropWhile(r -> !r.id().equals(subject))
+                                .dropWhile(r -> !r.id().equals(name))
                                 .filter(r -> r.plan().cluster().equals(cluster))
                                 .count()
-                        == 1)
-                .or(() -> config.inventory()
-                        .clusterOf(subject)
-                        .filter(c -> !why.getCode().isEmpty())
-                        .or(() -> config.inventory().cluster(subject))
-                        .map(Inventory.Cluster::name))
-                .filter(cluster -> !RefusalCode.JOURNAL.matches(why.getCode()))
-                .orElse("");
+                        == 1 || state.get().active(cluster).filter(r -> r.id().equals(name)).isPresent());
+        return new Subject(
+                ofNewest.or(() -> named).filter(any -> !RefusalCode.JOURNAL.matches(why.getCode())).orElse(""),
+                named.filter(cluster -> state.get().active(cluster).isEmpty()).isPresent());
     }
 
     private Explanation rollout(RolloutState s) {
@@ -168,69 +170,29 @@ public final class ExplanationViews {
         }
     }
 
-    /** Explains a cluster without an active rollout: the problems of its nodes and the outcome of the last rollout. */
+    /** Explains a cluster without an active rollout. Its assessment adds the problems. */
     private Explanation idle(Inventory.Cluster c) {
-        Explanation.Builder b = Explanation.newBuilder().setSubject(c.name());
-        ModuleWarnings modules = new ModuleWarnings(state, moduleWatch, c);
-        int bad = 0;
-        int silent = 0;
-        for (Node n : views.nodes(List.of(c)).getNodesList()) {
-            Optional<NodeWarnings> open =
-                    NodeWarnings.of(state.get(), c.name(), n.getName()).or(() -> modules.unproven(n.getName()));
-            String problem = problem(n, open);
-            if (!problem.isEmpty()) {
-                bad++;
-                silent += n.getConnected() ? 0 : 1;
-                b.addEvidence(n.getName() + ": " + problem);
-                if (b.getNode().isEmpty()) {
-                    b.setNode(n.getName()).setCode(code(n, open));
-                    b.addAnswers(answer("why", "show what that node needs", "rota why " + n.getName()));
-                }
-            }
-        }
-        int nodes = c.nodes().size();
-        if (silent > 0 && silent == bad) {
-            b.setState("not known").setWaitingFor("the agents of " + silent + " of " + nodes + " nodes to connect");
+        List<Node> nodes = views.nodes(List.of(c)).getNodesList();
+        List<Node> out = nodes.stream().filter(n -> !n.getServing()).toList();
+        Explanation.Builder b = RolloutViews.waitingFor(Awaited.nothing("all nodes serve")).toBuilder().setSubject(c.name());
+        if (out.isEmpty()) {
+            b.setState("serving");
+        } else if (out.stream().noneMatch(Node::getConnected)) {
+            b.setState("not known");
         } else {
-            b.setState(bad == 0 ? "serving" : bad == nodes ? "not serving" : "degraded")
-                    .mergeFrom(RolloutViews.waitingFor(
-                            bad == 0
-                                    ? Awaited.nothing("all nodes serve")
-                                    : Awaited.event(bad + " of " + nodes + " nodes to be repaired")));
+            b.setState(out.size() == nodes.size() ? "not serving" : "degraded");
         }
+        out.stream().limit(1).forEach(n -> b.addAnswers(answer("why", "show what that node needs", "rota why " + n.getName())));
         standstill(b);
         HostExclusion.conflict(state.get(), config.inventory(), c.name(), c.nodeNames())
                 .ifPresent(why -> b.addEvidence("no rollout can start: " + why));
-        modules.explain(b, bad == 0);
         Finalization.pending(state.get(), c.name())
                 .ifPresent(r -> b.addEvidence(
                         "the upgrade " + r.id() + " is not finalized; see 'rota rollouts show " + r.id() + "'"));
-        views.releases().explain(c, bad == 0, b);
+        views.releases().explain(c, b);
         lastRollout(c, b);
         newestPlan(c, b);
         return b.build();
-    }
-
-    private static String code(Node n, Optional<NodeWarnings> open) {
-        if (!n.getConnected()) {
-            return HoldCode.AGENT_SILENT.name();
-        }
-        return open.filter(o -> n.getServing()).map(NodeWarnings::code).orElse(HoldCode.NODE_UNHEALTHY.name());
-    }
-
-    private static String problem(Node n, Optional<NodeWarnings> open) {
-        if (!n.getConnected()) {
-            return "its agent is not connected"
-                    + open.filter(o -> o.code().equals(DiagnosticCode.STALE_MODULES.name()))
-                            .map(o -> "; " + o.evidence().get(0))
-                            .orElse("");
-        }
-        if (!n.getServing()) {
-            return n.getUnhealthyReason().isEmpty()
-                    ? "not serving"
-                    : n.getUnhealthyReason().lines().findFirst().orElse("");
-        }
-        return open.map(o -> o.evidence().get(0)).orElse(n.getProblemsCount() == 0 ? "" : n.getProblems(0));
     }
 
     private void lastRollout(Inventory.Cluster c, Explanation.Builder b) {

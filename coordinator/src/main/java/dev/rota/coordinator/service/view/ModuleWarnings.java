@@ -53,42 +53,6 @@ final class ModuleWarnings {
         return all;
     }
 
-    /** The warning that a node's running code may differ from its module files. */
-    Optional<NodeWarnings> unproven(String node) {
-        return stale(node)
-                .map(s -> new NodeWarnings(
-                        DiagnosticCode.STALE_MODULES.name(),
-                        "the modules running on " + node + " are not verified",
-                        List.of(s.sentence(node)),
-                        answers(s.reload())));
-    }
-
-    /** The node's warning: unverified modules, or else modules that differ from other nodes. */
-    Optional<NodeWarnings> of(String node) {
-        return unproven(node).or(() -> differs(node));
-    }
-
-    private Optional<NodeWarnings> differs(String node) {
-        return found.apart().stream()
-                .filter(a -> a.runs().values().stream().anyMatch(byNode -> byNode.containsKey(node)))
-                .findFirst()
-                .map(a -> new NodeWarnings(
-                        DiagnosticCode.MODULES_DIFFER.name(),
-                        node + " runs different module versions than other nodes",
-                        List.of(a.sentence()),
-                        answers(a)));
-    }
-
-    /** Adds module differences to a cluster's explanation. {@code well} means that the cluster has no other problem. */
-    void explain(Explanation.Builder b, boolean well) {
-        found.apart().forEach(a -> b.addEvidence(a.sentence()).addAllAnswers(answers(a)));
-        if (well && !found.apart().isEmpty()) {
-            b.setCode(DiagnosticCode.MODULES_DIFFER.name())
-                    .mergeFrom(RolloutViews.waitingFor(
-                            Awaited.operator("all nodes serve, but they run different module versions")));
-        }
-    }
-
     /** Adds the unresolved module problems of an ended rollout to its explanation. */
     Explanation explain(String rollout, Explanation ended) {
         List<ReloadHistory.Apart> apart =
@@ -111,10 +75,6 @@ final class ModuleWarnings {
                         .addAllEvidence(open)
                         .addAllAnswers(answers(rollout))
                         .build();
-    }
-
-    private List<Answer> answers(ReloadHistory.Apart apart) {
-        return RolloutViews.answers(ReloadAnswers.ofDifference(state.get(), cluster, apart.reload()));
     }
 
     private List<Answer> answers(String reload) {

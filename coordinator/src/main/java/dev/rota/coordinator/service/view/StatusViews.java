@@ -1,5 +1,9 @@
 package dev.rota.coordinator.service.view;
 
+import java.util.ArrayList;
+import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.coordinator.service.recovery.ProblemViews;
+
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -155,6 +159,7 @@ public final class StatusViews {
                 .setActiveRollout(r.id())
                 .setActiveRolloutState(r.status().label());
         alarms(r).forEach(alarm -> alarm.addTo(b));
+        alarms(r).forEach(alarm -> b.addProblems(ProblemViews.of(alarm.finding(b.getName(), r.id()))));
         ScheduleViews.barred(r).ifPresent(b::setBarred);
         return b.build();
     }
@@ -183,29 +188,34 @@ public final class StatusViews {
             b.setActiveRollout(r.id())
                     .setActiveRolloutState(r.status().label())
                     .setGoingBack(RolloutHistory.sentence(r, revisions.hazards(r.plan(), state.get())));
-            alarms(r).forEach(alarm -> alarm.addTo(b));
             ScheduleViews.barred(r).ifPresent(b::setBarred);
         });
         if (b.getActiveRollout().isEmpty()) {
             Finalization.pending(state.get(), c.name()).ifPresent(r -> b.setFinalizePending(r.id()));
         }
-        SmokeAlarmText.of(state.get(), c.name())
-                .forEach(text -> new Alarm(HoldCode.SMOKE_FAILED.name(), text.sentence()).addTo(b));
-        modules.alarms().forEach(alarm -> alarm.addTo(b));
+        alarms(c).forEach(alarm -> new Alarm(alarm.code(), alarm.sentence()).addTo(b));
         b.addAllHotFixes(HotFix.sentences(seen.values()));
-        releases().withdrawn(c).forEach(sentence -> new Alarm(RefusalCode.RELEASE_WITHDRAWN.name(), sentence).addTo(b));
-        mixed(c, versions.size()).ifPresent(m -> {
-            b.setMixedSince(TimeCodec.timestamp(m.since()))
-                    .setMixedLimitMs((int) m.limit().toMillis());
-            if (m.tooLong(clock.now())) {
-                new Alarm(DiagnosticCode.MIXED_TOO_LONG.name(), m.sentence(clock.now())).addTo(b);
-            }
-        });
+        mixed(c).ifPresent(m -> b.setMixedSince(TimeCodec.timestamp(m.since())).setMixedLimitMs((int) m.limit().toMillis()));
         return b.build();
     }
 
+    /** The alarms of a cluster and of its active rollout. They are part of its assessment. */
+    public List<Doctor.Finding> alarms(Inventory.Cluster c) {
+        List<Doctor.Finding> all = new ArrayList<>();
+        state.get().active(c.name()).ifPresent(r -> alarms(r).forEach(alarm -> all.add(alarm.finding(c.name(), r.id()))));
+        List<Alarm> others = new ArrayList<>();
+        SmokeAlarmText.of(state.get(), c.name()).forEach(text -> others.add(new Alarm(HoldCode.SMOKE_FAILED.name(), text.sentence())));
+        others.addAll(new ModuleWarnings(state, moduleWatch, c).alarms());
+        releases().withdrawn(c).forEach(sentence -> others.add(new Alarm(RefusalCode.RELEASE_WITHDRAWN.name(), sentence)));
+        mixed(c).filter(m -> m.tooLong(clock.now()))
+                .ifPresent(m -> others.add(new Alarm(DiagnosticCode.MIXED_TOO_LONG.name(), m.sentence(clock.now()))));
+        others.forEach(alarm -> all.add(alarm.finding(c.name(), "")));
+        return all;
+    }
+
     /** The recorded mix of versions, unless an operator has since moved all nodes to one version. */
-    private Optional<MixedVersions> mixed(Inventory.Cluster c, int versions) {
+    private Optional<MixedVersions> mixed(Inventory.Cluster c) {
+        long versions = agents.observations(c).values().stream().flatMap(o -> o.version().stream()).distinct().count();
         boolean now = versions > 1 || state.get().active(c.name()).isPresent();
         return MixedVersions.of(state.get(), c.name()).filter(m -> now);
     }
@@ -395,10 +405,8 @@ public final class StatusViews {
         }
         LiveNode live = agents.node(node);
         Explanation.Builder b = Explanation.newBuilder().setSubject(node).setNode(node);
-        ModuleWarnings modules = new ModuleWarnings(state, moduleWatch, c);
         if (!live.connected()) {
             live.lastSeen().ifPresent(t -> b.setSince(TimeCodec.timestamp(t)));
-            modules.stale(node).ifPresent(s -> b.addEvidence(s.sentence(node)));
             return b.setState("disconnected")
                     .setCode(HoldCode.AGENT_SILENT.name())
                     .setWaitingFor("the agent of " + node + " to connect; "
@@ -427,12 +435,6 @@ public final class StatusViews {
                     .addEvidence(alone.get())
                     .build();
         }
-        Optional<NodeWarnings> open =
-                NodeWarnings.of(state.get(), c.name(), node).or(() -> modules.of(node));
-        if (serving && open.isPresent()) {
-            return open.get().explain(b.setState("serving")).build();
-        }
-        open.ifPresent(o -> b.addAllEvidence(o.evidence()));
         return b.setState(serving ? "serving" : "not serving")
                 .setCode(serving ? "" : HoldCode.NODE_UNHEALTHY.name())
                 .setWaitingFor(serving ? "nothing" : "the product on " + node + " to become healthy")

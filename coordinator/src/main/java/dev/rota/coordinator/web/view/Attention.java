@@ -1,38 +1,39 @@
 package dev.rota.coordinator.web.view;
 
-import dev.rota.coordinator.domain.monitoring.BaselineProblem;
-import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
-import dev.rota.coordinator.service.recovery.RemedyText;
-import dev.rota.wire.operator.v1.Cluster;
-import dev.rota.wire.operator.v1.Diagnosis;
-import dev.rota.wire.operator.v1.Explanation;
-import dev.rota.wire.operator.v1.Problem;
-import dev.rota.wire.operator.v1.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import com.google.common.collect.Lists;
+import java.util.Optional;
+import dev.rota.summary.ProblemSummaries;
+import dev.rota.coordinator.service.recovery.RemedyText;
+import java.util.Set;
+
+import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
+import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.Problem;
+import dev.rota.wire.operator.v1.Status;
 
 /**
- * Something that needs an operator.
+ * A card for something that needs an operator. The trouble of a cluster is one card.
  *
  * @param href the page that deals with it; may be empty
  * @param command shows the same, or deals with it
  */
 public record Attention(String tone, String title, String text, String href, String command) {
-    private static final int MAX_PROBLEMS = 10;
+    private static final int MAX_CARDS = 20;
 
-    /** Most urgent first. {@code waits} explains the active rollouts, by cluster. */
-    public static List<Attention> of(
-            Status status, Map<String, Explanation> waits, List<Summary> plans, Diagnosis diagnosis) {
+    /** Most urgent first. {@code others} are the problems that belong to no cluster. */
+    public static List<Attention> of(Status status, List<Summary> plans, List<Problem> others) {
         List<Attention> all = new ArrayList<>();
+        Set<Problem> upkeep = new LinkedHashSet<>();
         for (Cluster c : status.getClustersList()) {
-            Explanation why = waits.get(c.getName());
-            if (why == null) {
-                idle(c, all);
-            } else {
-                active(c, why, all);
+            trouble(c).ifPresent(all::add);
+            c.getProblemsList().stream().filter(Problem::getUpkeep).forEach(upkeep::add);
+            String pending = c.getFinalizePending();
+            if (!pending.isEmpty()) {
+                all.add(new Attention("warn", pending + " is not finalized", "", Links.rollout(pending), "rota rollouts finalize " + pending));
             }
         }
         plans.stream()
@@ -43,11 +44,9 @@ public record Attention(String tone, String title, String text, String href, Str
                         Formats.change(plan.operation(), plan.from(), plan.to()) + ", planned by " + plan.by(),
                         Links.plan(plan.id()),
                         "rota plan approve " + Formats.shortId(plan.id()))));
-        List<Problem> problems = diagnosis.getProblemsList().stream()
-                .filter(p -> !isListedHold(p, waits.get(p.getCluster())))
-                .toList();
-        problems.stream().limit(MAX_PROBLEMS).map(Attention::of).forEach(all::add);
-        int more = problems.size() - MAX_PROBLEMS;
+        upkeep.addAll(others);
+        upkeep.stream().limit(MAX_CARDS).map(Attention::of).forEach(all::add);
+        int more = upkeep.size() - MAX_CARDS;
         if (more > 0) {
             all.add(new Attention("warn", Formats.count(more, "more problem"), "", "", "rota doctor"));
         }
@@ -55,72 +54,23 @@ public record Attention(String tone, String title, String text, String href, Str
         return all;
     }
 
-    private static boolean isListedHold(Problem p, @Nullable Explanation why) {
-        return why != null
-                && waits(why)
-                && p.getRollout().equals(why.getSubject())
-                && p.getCode().equals(why.getCode());
-    }
-
-    private static boolean waits(Explanation why) {
-        return why.getState().equals("held") || why.getState().equals("paused");
-    }
-
-    private static void active(Cluster c, Explanation why, List<Attention> all) {
-        String id = c.getActiveRollout();
-        String state = why.getState();
-        if (waits(why)) {
-            all.add(new Attention(
-                    Formats.tone(state),
-                    id + " is " + state,
-                    why.getWaitingFor(),
-                    Links.rollout(id),
-                    "rota why " + id));
+    private static Optional<Attention> trouble(Cluster c) {
+        List<Problem> problems = c.getProblemsList().stream().filter(p -> !p.getUpkeep()).toList();
+        if (problems.isEmpty()) {
+            return Optional.empty();
         }
-        c.getAlarmsList()
-                .forEach(alarm -> all.add(new Attention("warn", id, alarm, Links.rollout(id), "rota why " + id)));
-    }
-
-    private static void idle(Cluster c, List<Attention> all) {
-        String name = c.getName();
-        if (c.getServing() < c.getNodes()) {
-            all.add(new Attention(
-                    "bad",
-                    name + ": " + c.getServing() + " of " + Formats.count(c.getNodes(), "node") + " known to serve",
-                    c.getConnected() < c.getNodes()
-                            ? Formats.count(c.getNodes() - c.getConnected(), "agent") + " not connected"
-                            : "",
-                    Links.cluster(name),
-                    "rota nodes " + name));
-        }
-        // The diagnosis has the other alarms of an idle cluster.
-        for (int i = 0; i < c.getAlarmCodesCount(); i++) {
-            if (c.getAlarmCodes(i).equals(BaselineProblem.SMOKE_FAILED)) {
-                all.add(new Attention(
-                        "bad",
-                        name + " fails smoke tests",
-                        c.getAlarms(i),
-                        Links.recovery(name, ""),
-                        "rota doctor " + name));
-            }
-        }
-        if (c.hasRemedy()) {
-            all.add(new Attention(
-                    "warn",
-                    "Recover " + name,
-                    Formats.sentence(RemedyText.effect(c.getRemedy())),
-                    Links.recovery(name, ""),
-                    c.getRemedy().getCommand()));
-        }
-        String pending = c.getFinalizePending();
-        if (!pending.isEmpty()) {
-            all.add(new Attention(
-                    "warn",
-                    pending + " is not finalized",
-                    "",
-                    Links.rollout(pending),
-                    "rota rollouts finalize " + pending));
-        }
+        List<String> lines = new ArrayList<>(ProblemSummaries.shortened(problems, Problem::getSentence));
+        lines.add(c.hasRemedy() ? "Next: " + RemedyText.effect(c.getRemedy()) : problems.get(0).getAdvice());
+        String rollout = c.getActiveRollout();
+        boolean ofRollout = !rollout.isEmpty() && problems.get(0).getRollout().equals(rollout);
+        boolean urgent = c.getActiveRolloutState().equals("held") || problems.stream().anyMatch(Problem::getAffectsUsers);
+        String overview = ofRollout ? "rota why " + rollout : "rota recover " + c.getName();
+        return Optional.of(new Attention(
+                urgent ? "bad" : "warn",
+                ofRollout ? rollout + " is " + c.getActiveRolloutState() : "Recover " + c.getName(),
+                String.join("\n", Lists.transform(lines, Formats::sentence)).strip(),
+                ofRollout ? Links.rollout(rollout) : Links.recovery(c.getName(), ""),
+                c.hasRemedy() ? c.getRemedy().getCommand() : overview));
     }
 
     private static Attention of(Problem p) {

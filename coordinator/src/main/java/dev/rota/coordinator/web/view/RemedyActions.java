@@ -1,5 +1,9 @@
 package dev.rota.coordinator.web.view;
 
+import java.util.Optional;
+import dev.rota.summary.RemedyResults;
+import dev.rota.wire.operator.v1.RemedyResult;
+
 import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.service.recovery.RemedyText;
 import dev.rota.wire.operator.v1.Recovery;
@@ -63,5 +67,13 @@ public final class RemedyActions {
                 Links.recovery(cluster, remedy.getName()),
                 Action.Kind.CONFIRMED,
                 Formats.shortId(Digest.sha256(terms)));
+    }
+
+    /** The page that shows a step's result; empty if it has none. */
+    public static Optional<String> page(RemedyResult result) {
+        if (result.hasStored()) {
+            return Optional.of(Links.plan(result.getStored().getId()));
+        }
+        return Optional.of(RemedyResults.rollout(result).getId()).filter(id -> !id.isEmpty()).map(Links::rollout);
     }
 }

@@ -24,7 +24,7 @@ class CommandCoverageTest {
 
     private static final Map<String, String> NOT_SIMULATED = Map.of(
             "they only read",
-            "GetStatus ListNodes ListReleases GetRelease GetPlan ListRollouts WatchRollout ReadLogs ListCoordinators ListBackups"
+            "ListNodes ListReleases GetRelease GetPlan ListRollouts WatchRollout ReadLogs ListCoordinators ListBackups"
                     + " ListModules GetCalendar PreviewWindows ListRuns GetRun WatchRun ListNotifications ListTokens ListIdentities"
                     + " ListAuditEvents GetHtmlReport GetReview",
             "they change which coordinators there are or which one leads, and no cluster; changes of the leader are injected as faults",

@@ -1,5 +1,10 @@
 package dev.rota.coordinator.sim.operator;
 
+import dev.rota.wire.operator.v1.FollowRemedyRequest;
+import dev.rota.wire.operator.v1.RemedyProgress;
+import dev.rota.summary.RemedyResults;
+import dev.rota.wire.operator.v1.TakeRemedyRequest;
+
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.plan.PlanResult;
@@ -155,12 +160,58 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
         return remedy;
     }
 
+    /** Returns once the coordinator has begun. */
+    RemedyProgress take(Remedy remedy) throws Refusal {
+        return client.call("TakeRemedy", (s, id) -> s.remedies().take(Client.ADMIN, TakeRemedyRequest.newBuilder()
+                .setRequestId(id).setCluster(cluster(remedy)).setRemedy(remedy).setAttended(true).build()));
+    }
+
+    private String cluster(Remedy remedy) {
+        RemedyStep first = remedy.getSteps(0);
+        return first.hasControl()
+                ? world.committed().rollout(first.getControl().getRollout()).orElseThrow().plan().cluster()
+                : first.getPlan().getCluster() + first.getRepair().getCluster();
+    }
+
+    /** A remedy that reports a success must have left nothing to do. A new leader has forgotten it. */
+    RemedyProgress follow(Remedy remedy, RemedyProgress begun) throws Refusal {
+        RemedyProgress progress = begun;
+        String cluster = cluster(remedy);
+        for (int round = 0; round < 2 * ROUNDS && progress.getState() == RemedyProgress.State.STATE_RUNNING; round++) {
+            world.settle();
+            FollowRemedyRequest q = FollowRemedyRequest.newBuilder().setCluster(cluster).setId(begun.getId()).setKnown(progress.getResultsCount()).build();
+            try {
+                progress = client.call("FollowRemedy", (s, id) -> s.remedies().follow(Client.ADMIN, q));
+            } catch (Refusal no) {
+                if (no.kind() != Refusal.Kind.NOT_FOUND) {
+                    throw no;
+                }
+                break;
+            }
+        }
+        world.settle();
+        boolean ownWorkIsOpen = progress.getResultsList().stream()
+                .flatMap(result -> world.committed().rollout(RemedyResults.rollout(result).getId()).stream())
+                .anyMatch(r -> !r.status().ended());
+        if (progress.getState() == RemedyProgress.State.STATE_SUCCEEDED && ownWorkIsOpen) {
+            throw new Breach("a remedy reports a success that is false", remedy.getName());
+        }
+        return progress;
+    }
+
     /** Runs the steps, and waits for each. */
     void run(Remedy remedy) throws Refusal {
         world.shop().oldestLossMs = Long.MAX_VALUE;
         // Every other remedy is taken on a terminal, which asks when a restore is prepared.
         String asking = world.committed().rolloutOrder().size() % 2 == 1 ? " --pause-when-prepared" : "";
-        for (RemedyStep step : remedy.getStepsList()) {
+        // The oracles learn of a loss or a statement from its command line.
+        boolean byCoordinator = remedy.getLoses().isEmpty()
+                && remedy.getStepsList().stream().allMatch(step -> step.hasControl() || step.hasPlan() || step.hasRepair())
+                && !remedy.getNeedsReason();
+        if (byCoordinator) {
+            follow(remedy, take(remedy));
+        }
+        for (RemedyStep step : byCoordinator ? List.<RemedyStep>of() : remedy.getStepsList()) {
             if (step.hasFollow()) {
                 world.sleep(5_000);
             } else {

@@ -1,5 +1,9 @@
 package dev.rota.coordinator.sim.operator;
 
+import java.util.Optional;
+import dev.rota.coordinator.service.remedy.RemedyContext;
+import dev.rota.coordinator.service.remedy.RemedyService;
+
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -26,6 +30,7 @@ record Services(
         ApprovalService approvals,
         ReviewService reviews,
         RehearsalService rehearsals,
+        RemedyService remedies,
         IdentityService identities,
         ReleaseSourceService sources) {
 
@@ -47,6 +52,7 @@ record Services(
                         gate, new ApprovalCommands(state, c.config(), c.proposer(), c.clock()), api.plans()),
                 new ReviewService(gate, state, reviews, c.clock()),
                 new RehearsalService(gate, state, c.rehearsals()),
+                new RemedyService(new RemedyContext(gate, api, state, c.config(), Optional.empty(), c::delay, c.clock())),
                 new IdentityService(gate, new AccessRecords(state, c.proposer(), c.members()), c.clock()),
                 OperatorWiring.sources(
                         c, c.startReleases(source, catalogue, catalogue::notes, operations, direct), direct));

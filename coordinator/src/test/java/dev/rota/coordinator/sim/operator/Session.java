@@ -144,7 +144,10 @@ final class Session {
                 if (seed % 5 == 0) {
                     follower.rollBack();
                 }
-                remedies = follower.recover();
+                ViewOracle views = new ViewOracle(session.world, session.client);
+            views.check();
+            remedies = follower.recover();
+            views.check();
             } catch (Breach e) {
                 rule = e.rule();
                 detail = e.getMessage() + "\n" + session.world.shop();
@@ -200,6 +203,10 @@ final class Session {
 
     Recovery advice() {
         return commands.remedies().advice(ShopRecipe.NAME);
+    }
+
+    Commands commands() {
+        return commands;
     }
 
     Client client() {

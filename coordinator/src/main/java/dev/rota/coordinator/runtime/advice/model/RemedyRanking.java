@@ -4,8 +4,8 @@ import java.util.Comparator;
 import java.util.function.Predicate;
 
 /**
- * Orders remedies, best first. The first rule that tells two remedies apart decides. If none does, they keep the order in which the
- * adviser has listed them.
+ * Orders remedies, best first. The first rule that tells two remedies apart decides. The last rule tells all types apart, so the
+ * order of the sources does not matter.
  */
 public final class RemedyRanking {
     /** However cheap a remedy is, it is no help if it does not address the cause. */
@@ -45,7 +45,18 @@ public final class RemedyRanking {
                 .thenComparing(newOutagesLast(s))
                 .thenComparing(PARTIAL_LAST)
                 .thenComparing(BLOCKED_LAST)
-                .thenComparing(NEW_PLANS_FOR_FAILED_WORK_LAST);
+                .thenComparing(NEW_PLANS_FOR_FAILED_WORK_LAST)
+                .thenComparing(preference(s));
+    }
+
+    /** The order between equals. Among last resorts, the abort does no further harm. An operator who has turned back keeps that direction. */
+    public static Comparator<Remedy> preference(Situation s) {
+        boolean turnedBack = s.unsuccessful().stream()
+                .anyMatch(r -> r.plan().returnsToOlder() || !r.rollbacks().isEmpty());
+        return last(remedy -> remedy.type() != RemedyType.ABORT || !remedy.lastResort())
+                .thenComparing(last(remedy -> remedy.type() == RemedyType.MANUAL || remedy.type() == RemedyType.ABORT))
+                .thenComparing(last(remedy -> turnedBack && remedy.type() == RemedyType.FINISH))
+                .thenComparing(Remedy::type);
     }
 
     /**

@@ -4,38 +4,38 @@ import dev.rota.contract.text.Labelled;
 import dev.rota.coordinator.explain.ControlCommand;
 import java.util.Optional;
 
-/** The kinds of remedy. The lower-case name is the value of {@code rota recover --choose}, so a constant must not be renamed. */
+/** The kinds of remedy, in the order that is preferred between equals. The lower-case name is the value of {@code rota recover --choose}, so a constant must not be renamed. */
 public enum RemedyType implements Labelled {
+    REPLAN("Plan again"),
+    FOLLOW("Let it continue"),
     RESUME("Resume"),
     CONFIRM("Confirm the manual steps"),
     RETRY("Retry"),
     RETRY_NO_BACKUP("Retry without the backup"),
-    SKIP("Skip what failed"),
-    ROLLBACK("Roll back the held turn"),
-    ROLLBACK_ALL("Roll back all nodes"),
-    ABORT("Abort"),
-    FORCE_ABORT("Abort at once"),
     ACCEPT_MIGRATION("Accept the migration"),
     ADOPT_RECIPE("Adopt the changed recipe"),
+    ROLLBACK("Roll back the held turn"),
+    ROLLBACK_ALL("Roll back all nodes"),
     WAIVE_EVIDENCE("Allow the rollback"),
-    FOLLOW("Let it continue"),
-    HALT("Stop, then roll back"),
-    FINISH("Finish the upgrade"),
-    FINALIZE("Finalize the upgrade"),
-    REPLAN("Plan again"),
+    SKIP("Skip what failed"),
+    FORCE_ABORT("Abort at once"),
+    DATA("Record the state of the data"),
+    ACCEPT("Accept the change"),
+    LAST_GOOD("Use the last good configuration"),
     REPAIR("Undo the leftovers"),
     RESTART("Restart the nodes that are down"),
     RESTORE_NODE("Restore the node's backup"),
+    FINALIZE("Finalize the upgrade"),
     REJOIN("Join the other nodes"),
-    LAST_GOOD("Use the last good configuration"),
-    DOWNGRADE("Downgrade, keeping the data"),
-    RESTORE("Downgrade and restore the backups"),
+    PREVIOUS_CONFIGURATION("Undo the reconfiguration"),
     COMPLETE("Complete the reload"),
     TAKE_BACK("Undo the reload"),
-    PREVIOUS_CONFIGURATION("Undo the reconfiguration"),
-    ACCEPT("Accept the change"),
-    DATA("Record the state of the data"),
-    MANUAL("Repair manually");
+    FINISH("Finish the upgrade"),
+    HALT("Stop, then roll back"),
+    DOWNGRADE("Downgrade, keeping the data"),
+    RESTORE("Downgrade and restore the backups"),
+    MANUAL("Repair manually"),
+    ABORT("Abort");
 
     private final String title;
 

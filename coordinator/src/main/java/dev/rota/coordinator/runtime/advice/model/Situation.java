@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.advice.model;
 
+import dev.rota.coordinator.runtime.doctor.Assessment;
+
 import com.google.common.collect.Lists;
 import dev.rota.contract.protocol.Activation;
 import dev.rota.contract.protocol.Phase;
@@ -47,7 +49,8 @@ import java.util.stream.Stream;
  *
  * @param why what the active rollout waits for
  * @param idle the state after an abort of the active rollout, with the corrections that the survey would bring
- * @param findings what the doctor would then report
+ * @param findings the trouble that there would then be
+ * @param assessment what needs an operator now
  */
 public record Situation(
         Inventory.Cluster cluster,
@@ -57,6 +60,7 @@ public record Situation(
         Optional<WaitExplanation> why,
         CoordinatorState idle,
         List<Doctor.Finding> findings,
+        Assessment assessment,
         Instant now) {
     public String name() {
         return cluster.name();
@@ -333,11 +337,11 @@ public record Situation(
 
     /** The situation for a plan that can run while a rollout waits to begin, so that its remedy aborts nothing. */
     public Situation besideWaiting() {
-        return new Situation(cluster, recipe, survey, working(), why, idle, findings, now);
+        return new Situation(cluster, recipe, survey, working(), why, idle, findings, assessment, now);
     }
 
     public boolean has(Enum<?> code) {
-        return findings.stream().anyMatch(f -> f.code().equals(code.name()));
+        return findings.stream().anyMatch(f -> f.is(code));
     }
 
     /** The situation once a rollout is rolled back, and these nodes serve that release again. */
@@ -357,6 +361,7 @@ public record Situation(
                 Optional.empty(),
                 Projection.undone(idle, rollout),
                 List.of(),
+                assessment,
                 now);
     }
 }

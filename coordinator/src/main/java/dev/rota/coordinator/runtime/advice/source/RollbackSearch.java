@@ -261,10 +261,7 @@ public final class RollbackSearch {
                             .map(HopFailure::sentence)
                             .orElse(previous + " is not known to run on the current data"));
         }
-        return way.map(remedy -> remedy.partial()
-                ? remedy.withEffect(remedy.effect() + ", first on " + NameLists.text(returned)
-                        + " and then on the nodes that were upgraded earlier")
-                : remedy);
+        return way;
     }
 
     /** The search also tries requests that the operator would not make, and their refusals would only confuse. */
@@ -305,7 +302,8 @@ public final class RollbackSearch {
             left.removeAll(following);
             next = next.after(upgrade.parts().get(earlier).id(), following, previous);
         }
-        return left.isEmpty() ? Optional.of(remedy.withPartial(true)) : Optional.empty();
+        String effect = remedy.effect() + (remedy.continuesRollout() ? ", and then" : ", first on " + NameLists.text(returned) + " and then on") + " the nodes that were upgraded earlier";
+        return left.isEmpty() ? Optional.of(remedy.withPartial(true).withEffect(effect)) : Optional.empty();
     }
 
     private Optional<Plan> planToPrevious(Situation in, int part) {

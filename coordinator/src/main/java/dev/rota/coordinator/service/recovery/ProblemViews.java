@@ -1,0 +1,82 @@
+package dev.rota.coordinator.service.recovery;
+
+import java.util.ArrayList;
+import dev.rota.coordinator.runtime.doctor.Assessment;
+import dev.rota.coordinator.explain.Awaited;
+import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.wire.operator.v1.Explanation;
+import java.util.List;
+import java.util.Optional;
+import dev.rota.wire.operator.v1.Problem;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyStep;
+import dev.rota.coordinator.codec.domain.TimeCodec;
+
+/** Converts an assessment to the messages of the operator API. */
+public final class ProblemViews {
+    private ProblemViews() {}
+
+    /** The first problem gets the remedies, and the best one as its advice. */
+    public static List<Problem> of(Assessment assessment, List<Remedy> remedies) {
+        List<Problem> all = new ArrayList<>();
+        for (Doctor.Finding finding : assessment.trouble()) {
+            Problem.Builder b = of(finding).toBuilder().setAffectsUsers(assessment.affectsUsers(finding));
+            if (all.isEmpty()) {
+                b.addAllRemedies(remedies);
+                best(remedies).ifPresent(remedy -> b.setAdvice(advice(finding, remedy)));
+            }
+            all.add(b.build());
+        }
+        assessment.upkeep().forEach(finding -> all.add(of(finding).toBuilder().setUpkeep(true).build()));
+        return all;
+    }
+
+    public static Problem of(Doctor.Finding f) {
+        Problem.Builder b = Problem.newBuilder()
+                .setId(f.id())
+                .setCluster(f.cluster())
+                .setNode(f.node())
+                .setCode(f.code())
+                .setSentence(f.sentence())
+                .setRollout(f.rollout())
+                .setRepairable(f.repairable())
+                .setAdvice(f.advice());
+        f.since().ifPresent(t -> b.setSince(TimeCodec.timestamp(t)));
+        return b.build();
+    }
+
+    /** The best remedy, unless it is manual work, which the problems describe already. */
+    public static Optional<Remedy> best(List<Remedy> remedies) {
+        return remedies.stream().findFirst().filter(r -> r.getStepsCount() > 0);
+    }
+
+    private static String advice(Doctor.Finding finding, Remedy remedy) {
+        boolean namesItsCommands = finding.is(RefusalCode.DATA_UNKNOWN)
+                ? remedy.getStepsList().stream().allMatch(RemedyStep::hasAccept)
+                : finding.repairable() && remedy.getStepsList().stream().allMatch(RemedyStep::hasRepair);
+        if (namesItsCommands) {
+            return finding.advice();
+        }
+        boolean hasAlternative = !finding.repairable() && !finding.advice().isEmpty();
+        return RemedyText.sentence(remedy) + (hasAlternative ? ". Otherwise: " + finding.advice() : "");
+    }
+
+    /** Lets the explanation of an idle cluster, or of its node, say what needs an operator. One that waits for an agent or a product keeps that. */
+    public static Explanation explained(Explanation why, List<Problem> problems) {
+        List<Problem> own = problems.stream()
+                .filter(p -> why.getNode().isEmpty() || p.getNode().equals(why.getNode()) || (p.getNode().isEmpty() && !p.getUpkeep()))
+                .toList();
+        Explanation.Builder b = why.toBuilder();
+        if (!own.isEmpty() && why.getCode().isEmpty()) {
+            Problem first = own.get(0);
+            b.setCode(first.getCode()).setNode(first.getNode().isEmpty() ? why.getNode() : first.getNode()).clearOutcome()
+                    .setCause(first.getSentence()).setWaitingFor(Awaited.operator(first.getSentence()).sentence());
+            b.addAnswersBuilder().setName("doctor").setEffect("list the problems, each with its advice").setCommand("rota doctor " + first.getCluster());
+        }
+        return b.clearEvidence()
+                .addAllEvidence(own.stream().map(p -> p.getSentence() + (p.getAdvice().isEmpty() || p.getRemediesCount() > 0 ? "" : "; " + p.getAdvice())).toList())
+                .addAllEvidence(why.getEvidenceList())
+                .build();
+    }
+}
