@@ -17,12 +17,22 @@ import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.oauth2.sdk.util.URLUtils;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.rota.coordinator.security.Authority;
+import dev.rota.coordinator.security.Credentials;
+import dev.rota.enrollment.RotaCertificates;
+import dev.rota.net.PrivateKeys;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
@@ -31,10 +41,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 
 /** An identity provider on loopback, whose next ID token the test can spoil. */
-final class MockProvider implements AutoCloseable {
-    static final String SECRET = "a-secret-that-is-long-enough-for-hs256";
+public final class MockProvider implements AutoCloseable {
+    public static final String SECRET = "a-secret-that-is-long-enough-for-hs256";
 
     /** How the token is signed. */
     enum Signature {
@@ -48,7 +60,7 @@ final class MockProvider implements AutoCloseable {
     private final RSAKey key = new RSAKeyGenerator(2048).keyID("1").generate();
     private final RSAKey otherKey = new RSAKeyGenerator(2048).keyID("1").generate();
     private volatile Map<String, List<String>> asked = Map.of();
-    volatile UnaryOperator<JWTClaimsSet.Builder> claims = UnaryOperator.identity();
+    public volatile UnaryOperator<JWTClaimsSet.Builder> claims = UnaryOperator.identity();
     volatile Signature signature = Signature.GOOD;
     volatile String userInfo = "{\"sub\": \"1\"}";
     volatile boolean disabled;
@@ -62,7 +74,7 @@ final class MockProvider implements AutoCloseable {
         this(HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0));
     }
 
-    MockProvider(HttpServer server) throws JOSEException {
+    public MockProvider(HttpServer server) throws JOSEException {
         this.server = server;
         server.createContext(
                 "/.well-known/openid-configuration", exchange -> send(exchange, 200, """
@@ -71,10 +83,33 @@ final class MockProvider implements AutoCloseable {
         server.createContext("/keys", exchange -> send(exchange, keysFail ? 503 : 200, new JWKSet(key).toString()));
         server.createContext("/user", exchange -> send(exchange, 200, userInfo));
         server.createContext("/token", this::token);
+        server.createContext("/authorize", exchange -> {
+            exchange.getResponseHeaders()
+                    .add("Location", authorize(exchange.getRequestURI().toString()));
+            exchange.sendResponseHeaders(303, -1);
+            exchange.close();
+        });
         server.start();
     }
 
-    String issuer() {
+    /** A server on loopback with a certificate from a new authority, whose own is then {@code trusted.pem} in the directory. */
+    public static HttpsServer https(Path directory) throws IOException, GeneralSecurityException {
+        Credentials own = Authority.init(directory, "test", Instant::now).issueCoordinator("idp", List.of("127.0.0.1"));
+        Files.writeString(directory.resolve("trusted.pem"), own.ca());
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        Certificate[] chain = {RotaCertificates.parse(own.certificate())};
+        store.setKeyEntry("own", PrivateKeys.fromPem(own.key()), new char[0], chain);
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+        keys.init(store, new char[0]);
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(keys.getKeyManagers(), null, null);
+        HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        return server;
+    }
+
+    public String issuer() {
         return (server instanceof HttpsServer ? "https" : "http") + "://127.0.0.1:"
                 + server.getAddress().getPort();
     }

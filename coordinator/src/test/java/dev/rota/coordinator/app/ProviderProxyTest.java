@@ -3,41 +3,32 @@ package dev.rota.coordinator.app;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.rota.coordinator.config.ProviderSettings;
 import dev.rota.coordinator.domain.access.CertificateOwners;
 import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.coordinator.security.Authority;
-import dev.rota.coordinator.security.Credentials;
 import dev.rota.coordinator.security.RoleGrant;
 import dev.rota.coordinator.web.oidc.IdentityProvider;
 import dev.rota.coordinator.web.oidc.SignInAttempt;
 import dev.rota.enrollment.RotaCertificates;
-import dev.rota.net.PrivateKeys;
 import dev.rota.net.ProxySettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,21 +42,12 @@ class ProviderProxyTest {
     private final String address = "rota:secret@127.0.0.1:" + proxy.getLocalPort();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<String> tunnels = new CopyOnWriteArrayList<>();
-    private final HttpsServer server = HttpsServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
+    private final HttpsServer server;
     private final List<X509Certificate> trusted;
 
     ProviderProxyTest(@TempDir Path directory) throws IOException, GeneralSecurityException {
-        Credentials own = Authority.init(directory, "test", Instant::now).issueCoordinator("idp", List.of("127.0.0.1"));
-        trusted = List.of(RotaCertificates.parse(own.ca()));
-        KeyStore store = KeyStore.getInstance("JKS");
-        store.load(null, null);
-        Certificate[] chain = {RotaCertificates.parse(own.certificate())};
-        store.setKeyEntry("own", PrivateKeys.fromPem(own.key()), new char[0], chain);
-        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-        keys.init(store, new char[0]);
-        SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(keys.getKeyManagers(), null, null);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        server = MockProvider.https(directory);
+        trusted = List.of(RotaCertificates.parse(Files.readString(directory.resolve("trusted.pem"))));
     }
 
     @BeforeEach
