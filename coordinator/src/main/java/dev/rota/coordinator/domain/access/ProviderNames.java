@@ -23,6 +23,11 @@ public final class ProviderNames {
         return claimable(withoutNumber(name));
     }
 
+    /** Whether Rota 1.3 rejects this name, so that the journal must not have it while such a coordinator runs. */
+    public static boolean needsNewLevel(String name) {
+        return name.contains("'");
+    }
+
     /** Whether this is the prefix and a user name or an email address. */
     public static boolean claimable(String name) {
         return name.startsWith(PREFIX)
@@ -30,6 +35,6 @@ public final class ProviderNames {
                 && name.length() <= MAX_LENGTH
                 && name.substring(PREFIX.length())
                         .chars()
-                        .allMatch(c -> Character.isLetterOrDigit(c) || "._@+-".indexOf(c) >= 0);
+                        .allMatch(c -> Character.isLetterOrDigit(c) || "._@+-'".indexOf(c) >= 0);
     }
 }

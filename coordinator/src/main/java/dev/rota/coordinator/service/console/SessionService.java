@@ -144,6 +144,9 @@ public final class SessionService {
         String cookie = key + "." + secret();
         return change(() -> {
             Instant now = clock.now().truncatedTo(ChronoUnit.MILLIS);
+            if (ProviderNames.needsNewLevel(person.name())) {
+                gate.requireLevel(FeatureLevel.KEPT_WRITES, "a name with an apostrophe");
+            }
             Principal operator = Principal.operator(name(person));
             Registry registry = keepsAccounts()
                     ? AccountChanges.confirmed(state.get().registry(), person, now)
