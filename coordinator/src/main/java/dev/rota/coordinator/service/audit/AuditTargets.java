@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.audit;
 
+import com.google.common.collect.Streams;
 import com.google.protobuf.Message;
 import dev.rota.coordinator.domain.audit.AuditEvent;
 import dev.rota.coordinator.domain.inventory.Inventory;
@@ -33,7 +34,7 @@ final class AuditTargets {
     }
 
     /** Resolves the references in a request, so that a denied one has its plan's hash too. */
-    AuditEvent.Target ofRequest(Message request) {
+    AuditEvent.Target ofRequest(String method, Message request) {
         CoordinatorState now = state.get();
         Optional<RolloutState> rollout =
                 text(request, "rollout").flatMap(ref -> Futures.found(() -> state.rollout(ref)));
@@ -50,12 +51,31 @@ final class AuditTargets {
                                         .or(() -> now.inventory().clusterOf(name))
                                         .stream())
                         .map(Inventory.Cluster::name));
-        Stream<String> resolved = Stream.concat(
-                plan.map(Plan::cluster).stream(), run.stream().flatMap(r -> r.script().clusters().stream()));
+        Stream<String> resolved = Streams.concat(
+                plan.map(Plan::cluster).stream(),
+                run.stream().flatMap(r -> r.script().clusters().stream()),
+                text(request, "name").flatMap(name -> scopeOf(method, name, now)).stream()
+                        .flatMap(Set::stream));
         return new AuditEvent.Target(
                 clusters(Stream.concat(resolved, named)),
                 plan.map(Plan::id).orElse(""),
                 rollout.map(RolloutState::id).or(() -> run.map(Run::id)).orElse(""));
+    }
+
+    /** The clusters of the window, freeze or standing script that a request only names. */
+    private static Optional<Set<String>> scopeOf(String method, String name, CoordinatorState now) {
+        return switch (method) {
+            case "RemoveWindow" ->
+                Optional.ofNullable(now.calendar().windows().get(name))
+                        .map(window -> window.scope().clusters());
+            case "RemoveFreeze" ->
+                Optional.ofNullable(now.calendar().freezes().get(name))
+                        .map(freeze -> freeze.scope().clusters());
+            case "ControlStandingScript" ->
+                Optional.ofNullable(now.runs().standing().get(name))
+                        .map(standing -> standing.script().clusters());
+            default -> Optional.empty();
+        };
     }
 
     /** Adds what a response says was created. */

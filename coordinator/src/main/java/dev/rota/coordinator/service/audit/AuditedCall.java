@@ -126,6 +126,6 @@ public final class AuditedCall {
         } else {
             event = recorder.event("", AuditEvent.Origin.ANONYMOUS, source, asked);
         }
-        return request == null ? event : event.ended(targets.ofRequest(request), event.result());
+        return request == null ? event : event.ended(targets.ofRequest(method, request), event.result());
     }
 }
