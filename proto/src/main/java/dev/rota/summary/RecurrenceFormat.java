@@ -75,15 +75,20 @@ public final class RecurrenceFormat {
         if (dates) {
             return each(
                     parts.getOrDefault("BYMONTHDAY", ""),
-                    day -> Optional.of(day.equals("-1") ? "the last day" : "day " + day));
+                    day -> Optional.of(dayOfMonth(day)));
         }
         try {
             LocalDate first = LocalDate.parse(start);
             return Optional.of(
-                    " on " + (unit.equals("week") ? name(first.getDayOfWeek()) : "day " + first.getDayOfMonth()));
+                    " on " + (unit.equals("week") ? name(first.getDayOfWeek()) : dayOfMonth("" + first.getDayOfMonth())));
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }
+    }
+
+    private static String dayOfMonth(String day) {
+        boolean sometimesAbsent = Set.of("29", "30", "31").contains(day);
+        return day.equals("-1") ? "the last day" : "day " + day + (sometimesAbsent ? " (not in shorter months)" : "");
     }
 
     private static Optional<String> each(String list, Function<String, Optional<String>> words) {

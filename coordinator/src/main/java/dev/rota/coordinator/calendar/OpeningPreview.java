@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Lists the next openings of each window and the parts that freezes leave usable. */
 public final class OpeningPreview {
@@ -51,6 +52,15 @@ public final class OpeningPreview {
         List<Freeze> ordered =
                 freezes.stream().sorted(Comparator.comparing(Freeze::from)).toList();
         return new OpeningPreview(ordered, cluster).next(windows, from, count);
+    }
+
+    /** The window's openings from that time on, without what the freezes for its entire scope cover. */
+    public static Stream<Opening> usable(Window window, Collection<Freeze> freezes, Instant from) {
+        OpeningPreview everywhere = new OpeningPreview(List.of(), Optional.empty());
+        List<Freeze> covering = freezes.stream()
+                .filter(f -> everywhere.covers(f.scope(), window.scope()))
+                .toList();
+        return Openings.unfrozen(Openings.after(window, from), covering, from);
     }
 
     private List<Piece> next(Collection<Window> windows, Instant from, int count) {

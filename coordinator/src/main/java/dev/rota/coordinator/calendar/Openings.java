@@ -1,13 +1,17 @@
 package dev.rota.coordinator.calendar;
 
+import com.google.common.collect.Streams;
+import dev.rota.coordinator.domain.calendar.Freeze;
 import dev.rota.coordinator.domain.calendar.Window;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Computes a window's openings as half-open intervals of elapsed time. An opening belongs to the day it starts. A start
@@ -49,6 +53,12 @@ public final class Openings {
      */
     public static Iterator<Opening> after(Window w, Instant from) {
         return ahead(w, from);
+    }
+
+    /** The parts of the openings that none of the freezes covers, and that end after {@code from}. */
+    public static Stream<Opening> unfrozen(Iterator<Opening> openings, Collection<Freeze> freezes, Instant from) {
+        return Streams.stream(new UnfrozenOpenings(openings, freezes))
+                .filter(opening -> opening.to().isAfter(from));
     }
 
     /** The end of one occurrence. Whole days end at local midnight, even if a clock change makes one shorter or longer. */

@@ -22,6 +22,7 @@ import dev.rota.wire.operator.v1.CalendarProblem;
 import dev.rota.wire.operator.v1.ImportCalendarRequest;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
@@ -56,7 +57,7 @@ public final class CalendarImportService {
             } else {
                 return gate.respond(
                         imports.windows(q.getRequestId(), source, q.getDryRun()),
-                        d -> view(d, now, (w, b) -> b.setWindow(CalendarViews.window(w, now, OPENINGS))));
+                        d -> view(d, now, (w, b) -> b.setWindow(CalendarViews.window(w, List.of(), now, OPENINGS))));
             }
         });
     }

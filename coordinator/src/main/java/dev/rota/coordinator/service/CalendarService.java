@@ -96,7 +96,7 @@ public final class CalendarService {
     }
 
     private dev.rota.wire.operator.v1.Window view(Window w) {
-        return CalendarViews.window(w, clock.now(), OPENINGS);
+        return CalendarViews.window(w, state.get().calendar().freezes().values(), clock.now(), OPENINGS);
     }
 
     /** Adds or replaces a freeze. */

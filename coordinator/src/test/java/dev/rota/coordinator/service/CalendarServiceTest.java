@@ -124,7 +124,8 @@ class CalendarServiceTest {
         assertThat(calls.stub().addFreeze(add(freeze(""), "freeze", false))).isEqualTo(freeze);
         assertThat(calendar().getFreezesList()).containsExactly(freeze);
 
-        assertThat(calls.stub().removeWindow(remove("gone", "sales"))).isEqualTo(added);
+        Window frozen = calendar().getWindows(0);
+        assertThat(calls.stub().removeWindow(remove("gone", "sales"))).isEqualTo(frozen);
         assertThat(calls.stub().removeWindow(remove("gone", "sales")).getName()).isEqualTo("sales");
         assertThat(calls.stub().removeFreeze(remove("thaw", "freeze-1"))).isEqualTo(freeze);
         assertThat(calls.stub().removeFreeze(remove("thaw", "freeze-1")).getName())

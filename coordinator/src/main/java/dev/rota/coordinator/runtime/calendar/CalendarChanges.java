@@ -12,7 +12,9 @@ import dev.rota.coordinator.runtime.loop.Proposer;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.Refusal.Kind;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -141,9 +143,12 @@ public final class CalendarChanges {
         return new Freeze(name, f.from(), f.to(), f.scope(), f.reason(), f.by(), f.at());
     }
 
+    /** Avoids the names in recent requests, because a removal that was meant for an earlier freeze must not find this one. */
     private String freeName() {
+        Set<String> taken = new HashSet<>(state.get().requests().values());
+        taken.addAll(calendar().freezes().keySet());
         int n = 1;
-        while (calendar().freezes().containsKey("freeze-" + n)) {
+        while (taken.contains("freeze-" + n)) {
             n++;
         }
         return "freeze-" + n;

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.script;
 
+import com.google.common.collect.Comparators;
 import dev.rota.coordinator.calendar.Opening;
 import dev.rota.coordinator.calendar.Openings;
 import dev.rota.coordinator.domain.Mode;
@@ -38,17 +39,15 @@ public final class RunAdmission {
         if (windows.isEmpty() && !script.window().isEmpty()) {
             return CalendarAdmission.closed(CalendarAdmission.NO_WINDOW, missing(script), Optional.empty());
         }
-        Optional<Freeze> freeze = calendar.freezes().values().stream()
-                .filter(f -> f.covers(now) && (about(f.scope(), script) || aboutCommands(f.scope(), script)))
+        Optional<Freeze> freeze = freezes(calendar, script).stream()
+                .filter(f -> f.covers(now))
                 .max(Comparator.comparing(Freeze::to));
         if (freeze.isPresent()) {
             Instant over = freeze.get().to();
             return CalendarAdmission.closed(
                     CalendarAdmission.FROZEN,
                     freeze.get().sentence(),
-                    windows.isEmpty()
-                            ? Optional.of(over)
-                            : next(windows, over).map(o -> o.covers(over) ? over : o.from()));
+                    windows.isEmpty() ? Optional.of(over) : nextStart(calendar, script, over));
         }
         if (windows.isEmpty()) {
             return CalendarAdmission.FREE;
@@ -68,7 +67,27 @@ public final class RunAdmission {
                         windows.size() == 1
                                 ? "window " + names + " is closed"
                                 : "none of the windows " + names + " is open",
-                        Optional.of(next.get().from()));
+                        nextStart(calendar, script, now));
+    }
+
+    /** The first time from then on at which one of the script's windows is open, and no freeze stops the script. */
+    private static Optional<Instant> nextStart(Calendar calendar, Script script, Instant from) {
+        return windows(calendar, script).stream()
+                .flatMap(w -> unfrozen(calendar, script, Openings.after(w, from), from).stream())
+                .map(opening -> Comparators.max(opening.from(), from))
+                .min(Comparator.naturalOrder());
+    }
+
+    /** The first part of the openings that ends after {@code from}, and in which no freeze stops the script. */
+    public static Optional<Opening> unfrozen(
+            Calendar calendar, Script script, Iterator<Opening> openings, Instant from) {
+        return Openings.unfrozen(openings, freezes(calendar, script), from).findFirst();
+    }
+
+    private static List<Freeze> freezes(Calendar calendar, Script script) {
+        return calendar.freezes().values().stream()
+                .filter(f -> about(f.scope(), script) || aboutCommands(f.scope(), script))
+                .toList();
     }
 
     /** Says so if the script names a window that is for none of its clusters. */

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Adds, replaces, pauses and removes standing scripts, and says when each is due. Thread-safe. */
 public final class StandingScripts {
@@ -130,14 +131,23 @@ public final class StandingScripts {
 
     /** The first opening that the script has neither used nor missed. One that was over before its window was last changed does not count. */
     public Optional<Opening> due(StandingScript standing) {
+        return unserved(standing).findFirst();
+    }
+
+    /** The opening of the script's next run, or the part of it that freezes leave. */
+    public Optional<Opening> next(StandingScript standing) {
+        return RunAdmission.unfrozen(
+                state.get().calendar(), standing.script(), unserved(standing).iterator(), clock.now());
+    }
+
+    private Stream<Opening> unserved(StandingScript standing) {
         Window window = state.get().calendar().windows().get(standing.script().window());
         if (window == null) {
-            return Optional.empty();
+            return Stream.empty();
         }
         Instant from = Collections.max(List.of(standing.dueFrom(), window.at()));
         return Streams.stream(Openings.after(window, from))
-                .filter(opening -> !opening.from().isBefore(standing.dueFrom()))
-                .findFirst();
+                .filter(opening -> !opening.from().isBefore(standing.dueFrom()));
     }
 
     private Optional<String> lackOfOpenings(StandingScript standing) {

@@ -1,6 +1,7 @@
 package dev.rota.coordinator.service.view;
 
 import dev.rota.coordinator.calendar.Opening;
+import dev.rota.coordinator.calendar.OpeningPreview;
 import dev.rota.coordinator.calendar.Openings;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.Mode;
@@ -14,8 +15,8 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -28,7 +29,7 @@ public final class CalendarViews {
         var b = dev.rota.wire.operator.v1.Calendar.newBuilder()
                 .addAllFreezes(freezes(c, f -> f.to().isAfter(now)))
                 .setNow(TimeCodec.timestamp(now));
-        c.windows().values().forEach(w -> b.addWindows(window(w, now, openings)));
+        c.windows().values().forEach(w -> b.addWindows(window(w, c.freezes().values(), now, openings)));
         c.globalPause().ifPresent(s -> b.setStandstill(standstill(s)));
         return b.build();
     }
@@ -42,7 +43,8 @@ public final class CalendarViews {
                 .toList();
     }
 
-    public static dev.rota.wire.operator.v1.Window window(Window w, Instant now, int openings) {
+    public static dev.rota.wire.operator.v1.Window window(
+            Window w, Collection<Freeze> freezes, Instant now, int openings) {
         var b = dev.rota.wire.operator.v1.Window.newBuilder()
                 .setName(w.name())
                 .setZone(w.zone())
@@ -55,10 +57,7 @@ public final class CalendarViews {
                 .setBy(w.by())
                 .setAt(TimeCodec.timestamp(w.at()))
                 .setProblem(Openings.problem(w).orElse(""));
-        Iterator<Opening> next = Openings.after(w, now);
-        for (int i = 0; i < openings && next.hasNext(); i++) {
-            b.addNext(opening(w, next.next()));
-        }
+        OpeningPreview.usable(w, freezes, now).limit(openings).forEach(next -> b.addNext(opening(w, next)));
         return b.build();
     }
 

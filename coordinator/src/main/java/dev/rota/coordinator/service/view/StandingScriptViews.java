@@ -34,7 +34,7 @@ public final class StandingScriptViews {
                     .setSentence("paused by " + standing.pausedBy())
                     .build();
         }
-        scripts.due(standing).ifPresent(opening -> b.setNext(TimeCodec.timestamp(opening.from())));
+        scripts.next(standing).ifPresent(opening -> b.setNext(TimeCodec.timestamp(opening.from())));
         Optional<String> obstacle = scripts.obstacle(standing);
         return b.setState(obstacle.isPresent() ? "blocked" : "scheduled")
                 .setSentence(obstacle.orElse(""))
@@ -62,8 +62,10 @@ public final class StandingScriptViews {
         } else {
             b.setWaitingFor(scripts.queued(standing)
                     .map(why -> "its cluster: " + why)
-                    .orElse("the calendar: window " + view.getInWindow() + " opens at "
-                            + TimeCodec.instant(view.getNext())));
+                    .orElse("the calendar: window " + view.getInWindow()
+                            + (view.hasNext()
+                                    ? " opens at " + TimeCodec.instant(view.getNext())
+                                    : " is frozen in all its remaining openings")));
         }
         if (!standing.missed().isEmpty()) {
             b.addEvidence(standing.missed());
