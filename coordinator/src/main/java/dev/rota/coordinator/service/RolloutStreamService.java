@@ -1,9 +1,14 @@
 package dev.rota.coordinator.service;
 
+import com.google.common.collect.ConcurrentHashMultiset;
+import com.google.common.collect.Iterators;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.StepKey;
+import dev.rota.coordinator.domain.TurnCommands;
 import dev.rota.coordinator.explain.LiveCauses;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.port.Clock;
@@ -13,6 +18,8 @@ import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.RunResults;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.Requests;
@@ -29,13 +36,16 @@ import dev.rota.wire.operator.v1.ReadLogsRequest;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.TransferProgress;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 
 /** Streams the progress of rollouts and the output of their steps. See {@link OperatorApi} for the contract. */
 public final class RolloutStreamService {
@@ -106,26 +116,26 @@ public final class RolloutStreamService {
         if (!q.getPhase().isEmpty() && Phase.of(q.getPhase()).isEmpty()) {
             throw Requests.usage("there is no phase '" + q.getPhase() + "'");
         }
-        AtomicInteger sent = new AtomicInteger();
+        Multiset<String> sent = ConcurrentHashMultiset.create();
         if (!q.getRun().isEmpty()) {
             return q.getFollow()
                     ? streams.start(
                             ScriptService.RUN,
                             () -> run(caller, q),
-                            r -> send(q, r.id(), key -> 1, sent, to, to::ready),
+                            r -> send(q, sources(caller, r), sent, to, to::ready),
                             to)
                     : new Subscription(
                             gate.read(
                                     caller,
                                     Requirement.NONE,
-                                    () -> send(q, run(caller, q), key -> 1, sent, to, () -> true)),
+                                    () -> send(q, sources(caller, state.run(run(caller, q))), sent, to, () -> true)),
                             () -> {});
         } else if (q.getFollow()) {
             return streams.start(
-                    StateStreams.ROLLOUT, () -> subject(caller, q).id(), s -> send(q, s, sent, to, to::ready), to);
+                    StateStreams.ROLLOUT, () -> subject(caller, q).id(), s -> send(q, List.of(Source.of(s, phase -> true)), sent, to, to::ready), to);
         }
         return new Subscription(
-                gate.read(caller, Requirement.NONE, () -> send(q, subject(caller, q), sent, to, () -> true)), () -> {});
+                gate.read(caller, Requirement.NONE, () -> send(q, List.of(Source.of(subject(caller, q), phase -> true)), sent, to, () -> true)), () -> {});
     }
 
     private String run(Identity caller, ReadLogsRequest q) throws Refusal {
@@ -146,33 +156,58 @@ public final class RolloutStreamService {
         return s;
     }
 
-    private boolean send(
-            ReadLogsRequest q, RolloutState s, AtomicInteger sent, Subscriber<LogChunk> to, BooleanSupplier ready) {
-        return send(q, s.id(), key -> s.tryOf(key.node(), key.phase(), key.attempt()), sent, to, ready);
+    /** The log of a run or rollout, of which only some phases may be wanted. */
+    private record Source(String id, Predicate<Phase> phases, ToIntFunction<StepKey> attempt) {
+        static Source of(RolloutState s, Predicate<Phase> phases) {
+            return new Source(s.id(), phases, key -> s.tryOf(key.node(), key.phase(), key.attempt()));
+        }
     }
 
+    /** A run's own commands, and those in the turns of its rollouts. */
+    private List<Source> sources(Identity caller, Run run) {
+        Stream<Source> turns = new RunResults(run)
+                .rollouts()
+                .flatMap(id -> state.get().rollout(id).stream())
+                .filter(s -> !s.plan().options().commands().isEmpty())
+                .filter(s -> gate.rights(caller).hasAll(s.plan().clusters()))
+                .map(s -> Source.of(s, TurnCommands.PHASES::contains));
+        return Stream.concat(Stream.of(new Source(run.id(), phase -> true, key -> 1)), turns)
+                .toList();
+    }
+
+    /** Returns whether nothing is left to send. {@code sent} counts the chunks of each source that are dealt with. */
     private boolean send(
             ReadLogsRequest q,
-            String subject,
-            ToIntFunction<StepKey> attempt,
-            AtomicInteger sent,
+            List<Source> sources,
+            Multiset<String> sent,
             Subscriber<LogChunk> to,
             BooleanSupplier ready) {
-        List<StepLogs.Chunk> chunks = logs.read(subject);
-        while (sent.get() < chunks.size() && ready.getAsBoolean()) {
-            StepLogs.Chunk c = chunks.get(sent.getAndIncrement());
-            boolean wanted = (q.getNode().isEmpty() || c.key().node().equals(q.getNode()))
+        Iterator<Map.Entry<Source, StepLogs.Chunk>> unsent = Iterators.mergeSorted(
+                Lists.transform(
+                        sources,
+                        source -> logs.read(source.id()).stream()
+                                .skip(sent.count(source.id()))
+                                .map(chunk -> Map.entry(source, chunk))
+                                .iterator()),
+                Map.Entry.comparingByValue(Comparator.comparing(StepLogs.Chunk::at)));
+        while (unsent.hasNext() && ready.getAsBoolean()) {
+            var next = unsent.next();
+            Source source = next.getKey();
+            StepLogs.Chunk c = next.getValue();
+            sent.add(source.id());
+            boolean wanted = source.phases().test(c.key().phase())
+                    && (q.getNode().isEmpty() || c.key().node().equals(q.getNode()))
                     && (q.getPhase().isEmpty() || c.key().phase().label().equals(q.getPhase()));
             if (wanted) {
                 to.send(LogChunk.newBuilder()
                         .setNode(c.key().node())
                         .setPhase(c.key().phase().label())
-                        .setAttempt(attempt.applyAsInt(c.key()))
+                        .setAttempt(source.attempt().applyAsInt(c.key()))
                         .setAt(TimeCodec.timestamp(c.at()))
                         .setText(c.text())
                         .build());
             }
         }
-        return sent.get() >= chunks.size();
+        return !unsent.hasNext();
     }
 }

@@ -3,6 +3,7 @@ package dev.rota.coordinator.service;
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.codec.domain.ScriptCodec;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
@@ -12,6 +13,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.request.ScriptText;
 import dev.rota.coordinator.runtime.script.ScriptControl;
 import dev.rota.coordinator.runtime.script.ScriptControl.Checkup;
 import dev.rota.coordinator.runtime.script.ScriptControl.Problem;
@@ -39,6 +41,7 @@ import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.ScriptOutlook;
 import dev.rota.wire.operator.v1.ScriptProblem;
 import dev.rota.wire.operator.v1.TransferProgress;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -188,7 +191,9 @@ public final class ScriptService {
                                     problems.add(Problem.of(0, "in-window", no));
                                 }
                             }
-                            ScriptAnswer answer = answer(read, from, problems, found);
+                            ScriptAnswer answer = answer(read, from, problems, found)
+                                    .addAllWarnings(replacement(script, by).stream().toList())
+                                    .build();
                             return !problems.isEmpty() || q.getCheck()
                                     ? CompletableFuture.completedFuture(answer)
                                     : begin(q, script, by)
@@ -232,7 +237,7 @@ public final class ScriptService {
         return ScriptAnswer.newBuilder().setRun(views.run(run)).build();
     }
 
-    private static ScriptAnswer answer(ScriptRequests read, int from, List<Problem> problems, Checkup found) {
+    private static ScriptAnswer.Builder answer(ScriptRequests read, int from, List<Problem> problems, Checkup found) {
         ScriptAnswer.Builder b = ScriptAnswer.newBuilder();
         problems.forEach(p -> b.addProblems(view(p)));
         found.warnings().forEach(p -> b.addWarnings(view(p)));
@@ -247,7 +252,20 @@ public final class ScriptService {
                     .setTitle(step.name())
                     .setSentence(sentence));
         });
-        return b.build();
+        return b;
+    }
+
+    /** The warning for a script that replaces another operator's. */
+    private Optional<ScriptProblem> replacement(Script script, String by) {
+        return Optional.ofNullable(state.get().runs().standing().get(script.name()))
+                .filter(old -> script.repeats() && !old.by().equals(by))
+                .map(old -> view(new Problem(
+                        0,
+                        "name",
+                        RefusalCode.NAME_TAKEN.name(),
+                        "this replaces the standing script that " + old.by() + " submitted at "
+                                + old.submittedAt().truncatedTo(ChronoUnit.SECONDS),
+                        false)));
     }
 
     private static ScriptProblem view(Problem p) {
@@ -273,8 +291,22 @@ public final class ScriptService {
                     .filter(s -> q.getName().isEmpty() || s.name().equals(q.getName()))
                     .filter(s -> rights.sees(s.script()))
                     .forEach(s -> b.addStanding(standingViews.of(s)));
+            if (q.hasTextOf()) {
+                b.setText(new ScriptText(config::defaults).of(stored(caller, q.getTextOf())));
+            }
             return b.build();
         });
+    }
+
+    /** The standing script of that name, or else the script of that run. */
+    private Script stored(Identity caller, String reference) throws Refusal {
+        var found = state.get().runs().standing().get(reference);
+        if (found != null) {
+            gate.require(caller, rights -> rights.standingScript(reference));
+            return found.toRun(config::defaultOnFailure);
+        }
+        gate.require(caller, rights -> rights.run(reference));
+        return state.run(reference).script();
     }
 
     /** Shows a run, given its id or the script's name. */

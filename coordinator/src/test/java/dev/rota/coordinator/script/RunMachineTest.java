@@ -137,6 +137,20 @@ class RunMachineTest {
     }
 
     @Test
+    void aSkippedOperationCountsAsPassedOverAndAnAbortedStepNotAsFinished() {
+        Run skipped = after(begin(FOUR), "done", "skipped");
+        Run ofCondition = ((RunMachine.Move.To) RunMachine.next(
+                        begin(script("sunday", onlyIf("full", upgrade("chat", "2.0")))),
+                        new RunEvent.TaskEnded(Outcome.SKIPPED, "CONDITION", "", AT)))
+                .run();
+
+        assertThat(new RunResults(skipped).passedOver()).isOne();
+        assertThat(new RunResults(ofCondition).passedOver()).isZero();
+        assertThat(new RunResults(after(skipped, "aborted")).finished()).isEqualTo(2);
+        assertThat(new RunResults(after(skipped, "failed", "aborted")).finished()).isEqualTo(2);
+    }
+
+    @Test
     void aConditionDecidesWhetherAStepIsDone() {
         Run asking = begin(script("sunday", onlyIf("full", upgrade("chat", "2.0")), manual("rest")));
 

@@ -96,6 +96,9 @@ final class ScriptServiceTest {
         assertThat(begun.getHold().getAnswersList())
                 .extracting(Answer::getCommand)
                 .containsExactly("rota run confirm sunday", "rota run abort sunday");
+        assertThat(begun.getHold().getAnswersList())
+                .extracting(Answer::getRunControl)
+                .containsExactly(RunControl.RUN_CONTROL_CONFIRM, RunControl.RUN_CONTROL_ABORT);
 
         Run second = control("q2", "sunday", RunControl.RUN_CONTROL_CONFIRM);
         assertThat(second.getStepsList()).extracting(RunProgress::getState).containsExactly("done", "held");
@@ -118,7 +121,10 @@ final class ScriptServiceTest {
         control("q2", "sunday", RunControl.RUN_CONTROL_CONFIRM);
         assertThat(seen.next().getStepsDone()).isEqualTo(1);
         control("q3", "sunday", RunControl.RUN_CONTROL_ABORT);
-        assertThat(seen.next().getState()).isEqualTo("aborted");
+        assertThat(seen.next())
+                .as("the aborted step is not finished")
+                .returns("aborted", Run::getState)
+                .returns(1, Run::getStepsDone);
         assertThat(seen.hasNext()).isFalse();
     }
 

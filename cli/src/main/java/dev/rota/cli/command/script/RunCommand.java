@@ -17,6 +17,7 @@ import dev.rota.wire.operator.v1.ListRunsRequest;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Run;
 import dev.rota.wire.operator.v1.RunControl;
+import dev.rota.wire.operator.v1.RunList;
 import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.ScriptAnswer;
 import dev.rota.wire.operator.v1.ScriptProblem;
@@ -199,11 +200,29 @@ public final class RunCommand extends RemoteCommand {
             name = "show",
             header = "Show one run.",
             description = "Show a run: the result and rollout of each step, and the cause of any hold.",
-            footer = {"  rota run show sunday", "  rota run show sunday-3 --output json"})
+            footer = {
+                "  rota run show sunday",
+                "  rota run show sunday-3 --output json",
+                "  rota run show sunday --script > sunday.yaml"
+            })
     public static final class Show extends OneRun {
+        @Option(
+                names = "--script",
+                description = "Print the standing script of that name, or else the run's script, as YAML for 'rota run'.")
+        boolean script;
+
         @Override
         protected ExitCode run(OperatorClient client) {
-            return context().show(client, now(client), RunView::text);
+            if (!script) {
+                return context().show(client, now(client), RunView::text);
+            }
+            RunList answer = client.call(
+                    OperatorGrpc.getListRunsMethod(),
+                    ListRunsRequest.newBuilder().setName(name).setTextOf(name).build());
+            if (!answer.hasText()) {
+                throw CommandFailure.of(ExitCode.REFUSED, "the coordinator is too old to print a script; upgrade it first");
+            }
+            return context().show(answer, (list, page) -> list.getText());
         }
     }
 

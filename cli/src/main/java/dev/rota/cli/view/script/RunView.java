@@ -12,6 +12,7 @@ import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.rollout.HoldView;
 import dev.rota.cli.view.rollout.LiveView;
+import dev.rota.summary.RunSummary;
 import dev.rota.wire.operator.v1.Run;
 import dev.rota.wire.operator.v1.RunList;
 import dev.rota.wire.operator.v1.RunProgress;
@@ -174,10 +175,7 @@ public final class RunView {
 
     /** The state, which must not read as a plain success if a step has failed. */
     private static String outcome(Run run) {
-        int failures = run.getFailuresCount();
-        boolean tolerated = failures > 0 && run.getState().equals("succeeded");
-        return TextWidth.orDash(run.getState())
-                + (tolerated ? " with " + failures + (failures == 1 ? " failure" : " failures") : "");
+        return TextWidth.orDash(RunSummary.outcome(run));
     }
 
     private static Cell state(Run run) {
@@ -185,7 +183,7 @@ public final class RunView {
     }
 
     private static Tone tone(Run run) {
-        if (run.getState().equals("succeeded") && run.getFailuresCount() > 0) {
+        if (RunSummary.succeededInPart(run)) {
             return Tone.WARN;
         }
         return run.getState().equals("stopped") ? Tone.BAD : Tone.of(run.getState());

@@ -12,6 +12,7 @@ import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.FailurePolicy;
 import dev.rota.wire.operator.v1.GetRunRequest;
 import dev.rota.wire.operator.v1.HttpCheck;
+import dev.rota.wire.operator.v1.ListRunsRequest;
 import dev.rota.wire.operator.v1.ModuleChoice;
 import dev.rota.wire.operator.v1.RunControl;
 import dev.rota.wire.operator.v1.RunScriptRequest;
@@ -180,6 +181,16 @@ class RunTest {
         rota.operator.run(run.build());
 
         Golden.check("run-with-failure", rota.line("run show sunday").out());
+    }
+
+    @Test
+    void aCoordinatorThatCannotPrintAScriptLeavesNoEmptyFileUnnoticed() {
+        Result result = rota.line("run show sunday --script");
+
+        assertThat(rota.operator.request(ListRunsRequest.class).getTextOf()).isEqualTo("sunday");
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).contains("too old");
+        assertThat(result.exitCode()).isEqualTo(3);
     }
 
     @Test

@@ -19,14 +19,17 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.script.WorkQueue;
 import dev.rota.coordinator.script.CommandRun;
 import dev.rota.coordinator.script.Run;
+import dev.rota.coordinator.script.RunResults;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Script;
 import dev.rota.coordinator.script.ScriptStepResult;
+import dev.rota.summary.RunSummary;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Barred;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Hold;
 import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.RunControl;
 import dev.rota.wire.operator.v1.RunProgress;
 import dev.rota.wire.operator.v1.TransferProgress;
 import java.time.Duration;
@@ -65,6 +68,7 @@ public final class RunViews {
         Optional<Rollout> rollout = rollout(r);
         Optional<Hold> hold = hold(r, rollout);
         Optional<Barred> barred = barred(r, rollout);
+        RunResults results = new RunResults(r);
         dev.rota.wire.operator.v1.Run.Builder b = dev.rota.wire.operator.v1.Run.newBuilder()
                 .setId(r.id())
                 .setName(r.script().name())
@@ -75,10 +79,13 @@ public final class RunViews {
                 .setBy(r.by())
                 .setStartedAt(TimeCodec.timestamp(r.startedAt()))
                 .setStepsTotal(r.script().steps().size())
-                .setStepsDone(r.ends().size())
+                .setStepsDone(results.finished())
                 .addAllFailures(r.failures())
                 .setRevision(r.revision());
         r.status().endedAt().ifPresent(t -> b.setEndedAt(TimeCodec.timestamp(t)));
+        if (results.passedOver() > 0) {
+            b.setStepsPassedOver(results.passedOver());
+        }
         for (int i = 0; i < r.script().steps().size(); i++) {
             b.addSteps(step(r, i, hold.isPresent()).toBuilder().setUndo(undo(r, i + 1)));
         }
@@ -110,10 +117,10 @@ public final class RunViews {
         }
         if (r.hasFailedUndo()) {
             if (!(r.status() instanceof RunStatus.Stopped)) {
-                b.addAnswers(answer("retry undo", "run the failed undo commands again", "rota run retry " + r.id()));
+                b.addAnswers(control(RunControl.RUN_CONTROL_RETRY, "run the failed undo commands again", r.id()).toBuilder().setName("retry undo"));
             }
             b.addAnswers(
-                    answer("confirm undo", "confirm that you have undone them manually", "rota run confirm " + r.id()));
+                    control(RunControl.RUN_CONTROL_CONFIRM, "confirm that you have undone them manually", r.id()).toBuilder().setName("confirm undo"));
         }
         if (view.hasHold()) {
             Hold hold = view.getHold();
@@ -142,10 +149,7 @@ public final class RunViews {
                     .build();
         } else if (r.ended() && r.awaitsAnswer()) {
             if (!r.hasFailedUndo()) {
-                b.addAnswers(answer(
-                        "confirm",
-                        "confirm that you have dealt with the failure, so that the script runs again",
-                        "rota run confirm " + r.id()));
+                b.addAnswers(control(RunControl.RUN_CONTROL_CONFIRM, "confirm that you have dealt with the failure, so that the script runs again", r.id()));
             }
             return b.mergeFrom(RolloutViews.waitingFor(Awaited.operator("the clean-up of the run has failed")))
                     .setCode((r.hasFailedUndo() ? DiagnosticCode.UNDO_FAILED : DiagnosticCode.RUN_FAILED).name())
@@ -181,10 +185,7 @@ public final class RunViews {
 
     private static Explanation awaitedCommand(Explanation.Builder b, Run r, CommandRun command) {
         if (r.strandedCommand().isPresent()) {
-            b.addAnswers(answer(
-                    "confirm",
-                    "if you have made sure that the command no longer runs: stop waiting for it",
-                    "rota run confirm " + r.id()));
+            b.addAnswers(control(RunControl.RUN_CONTROL_CONFIRM, "if you have made sure that the command no longer runs: stop waiting for it", r.id()));
         }
         String ending = r.abortedCommand().isPresent() && !command.outOfReach() ? "; it has been told to stop" : "";
         return b.setWaitingFor(command.awaited() + ending)
@@ -323,10 +324,7 @@ public final class RunViews {
                     .setSentence(
                             at(r) + " is a manual step: " + r.manualTask().get().text())
                     .setSince(TimeCodec.timestamp(r.work().orElseThrow().since()))
-                    .addAnswers(answer(
-                            "confirm",
-                            "confirm that the step is done or not needed, and continue",
-                            "rota run confirm " + r.script().name()))
+                    .addAnswers(control(RunControl.RUN_CONTROL_CONFIRM, "confirm that the step is done or not needed, and continue", r.script().name()))
                     .addAllAnswers(abort(r))
                     .build());
         }
@@ -344,26 +342,30 @@ public final class RunViews {
         if (r.commands().started() > 0) {
             answers.add(logs(r));
         }
-        String retry = "rota run retry " + r.script().name();
+        String name = r.script().name();
         if (r.hasFailedUndo()) {
-            answers.add(
-                    answer("retry", "run the failed undo again; after that, the same command resumes the run", retry));
+            answers.add(control(RunControl.RUN_CONTROL_RETRY, "run the failed undo again; after that, the same command resumes the run", name));
         } else if (r.unknownCommand().isPresent()) {
-            answers.add(answer(
-                    "confirm",
-                    "if the command has done its work: continue without running it again",
-                    "rota run confirm " + r.script().name()));
-            answers.add(answer("retry", "if it has not: run it again, and continue", retry));
+            answers.add(control(RunControl.RUN_CONTROL_CONFIRM, "if the command has done its work: continue without running it again", name));
+            answers.add(control(RunControl.RUN_CONTROL_RETRY, "if it has not: run it again, and continue", name));
         } else if (r.script().repeats()) {
-            answers.add(
-                    answer("retry", "fix the cause, then resume at this step; no other run starts until then", retry));
+            answers.add(control(RunControl.RUN_CONTROL_RETRY, "fix the cause, then resume at this step; no other run starts until then", name));
         } else {
+            answers.add(control(RunControl.RUN_CONTROL_RETRY, "fix the cause, then resume at this step", name));
             answers.add(answer(
                     "go on",
-                    "fix the cause, then run the script again to resume at this step; this step and later ones may be edited",
+                    "or run the script again to resume at this step; this step and later ones may be edited",
                     "rota run FILE"));
         }
         return answers;
+    }
+
+    /** The answer that sends this control to the run with that id or name. */
+    private static Answer control(RunControl control, String effect, String run) {
+        String verb = RunSummary.verb(control);
+        return answer(verb, effect, "rota run " + verb + " " + run).toBuilder()
+                .setRunControl(control)
+                .build();
     }
 
     private static Answer logs(Run r) {
@@ -402,10 +404,7 @@ public final class RunViews {
     private static List<Answer> abort(Run r) {
         return r.aborting() || r.cleansUp() || r.ended()
                 ? List.of()
-                : List.of(answer(
-                        "abort",
-                        "abort the run; completed steps are not undone",
-                        "rota run abort " + r.script().name()));
+                : List.of(control(RunControl.RUN_CONTROL_ABORT, "abort the run; completed steps are not undone", r.script().name()));
     }
 
     /** What a step would do, as it would be planned now. */

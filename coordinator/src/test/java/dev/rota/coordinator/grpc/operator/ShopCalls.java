@@ -83,6 +83,10 @@ public final class ShopCalls implements AutoCloseable {
         caller = new Identity.Operator("ada", role);
     }
 
+    public void caller(Identity identity) {
+        caller = identity;
+    }
+
     /** What never comes fails. */
     public OperatorGrpc.OperatorBlockingStub stub() {
         return OperatorGrpc.newBlockingStub(channel).withDeadlineAfter(LONG_ENOUGH);
