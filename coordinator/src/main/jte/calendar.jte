@@ -1,4 +1,5 @@
 @import dev.rota.coordinator.service.console.ConsoleQueries.Summary
+@import dev.rota.coordinator.web.view.Action
 @import dev.rota.coordinator.web.view.CalendarDays
 @import dev.rota.coordinator.web.view.Frame
 @import dev.rota.coordinator.web.view.Links
@@ -23,7 +24,7 @@
 @template.part.layout(frame = frame, title = "Calendar", refreshMs = 10000, content = @`
   <h1>Calendar</h1>
   <p class="subtitle">Times are in ${days.zone()}@for(var zone : zones)@if(!zone.equals(days.zone())) · <a href="${Links.with("/calendar", "zone", zone)}">${zone}</a>@endif@endfor</p>
-  <div id="calendar" data-live>
+  <div id="calendar" data-live data-source="${Links.with(path, "page", "" + days.page())}">
     @if(calendar.hasStandstill())
       @template.part.paused(frame = frame, pause = calendar.getStandstill())
     @endif
@@ -35,7 +36,7 @@
         <div class="chart days">
           <div class="row axis"><span class="name"></span><div class="ticks"><span>00:00</span><span>06:00</span><span>12:00</span><span>18:00</span><span>24:00</span></div></div>
           @for(var day : days.days())
-            <div class="row"><span class="name">${day.label()}</span>@template.part.track(bars = day.bars(), label = day.text())</div>
+            <div class="row"><span class="name">${day.label()}</span><div class="lanes">@for(var lane : day.lanes())@template.part.track(bars = lane, label = CalendarDays.text(lane))@endfor</div></div>
           @endfor
         </div>
         <ul class="legend"><li class="window">window</li><li class="freeze">freeze</li><li class="work">scheduled work</li></ul>
@@ -68,7 +69,7 @@
           <li>Script run <a href="${Links.run(run.getId())}">${run.getId()}</a> @template.part.badge(state = run.getState()) ${run.getBarred().getSentence()} <code>rota run show ${run.getId()}</code></li>
         @endfor
         @for(var script : standing)
-          <li>Script ${script.getName()} @template.part.badge(state = script.getState()) in each opening of ${script.getInWindow()}. ${script.getSentence()} <code>rota why ${script.getName()}</code></li>
+          <li>Script <a href="${Links.script(script.getName())}">${script.getName()}</a> @template.part.badge(state = script.getState()) in each opening of ${script.getInWindow()}. Next run: ${nextRun(script, frame.now(), days::local)}. ${sentence(script.getSentence())} <code>rota why ${script.getName()}</code></li>
         @endfor
       </ul>
       @if(waiting.isEmpty() && days.work().isEmpty() && runs.isEmpty() && standing.isEmpty())
@@ -84,6 +85,7 @@
           <thead><tr><th>Window</th><th>Next opening</th><th>Length</th><th>Repeats</th><th>Applies to</th><th>Action</th></tr></thead>
           <tbody>
           @for(var w : calendar.getWindowsList())
+            !{var user = standing.stream().filter(script -> script.getInWindow().equals(w.getName())).findFirst();}
             <tr>
               <th scope="row">${w.getName()}</th>
               <td data-label="Next">${!w.getProblem().isEmpty() ? w.getProblem() : w.getNextCount() == 0 ? "none" : days.local(w.getNext(0).getFrom())}</td>
@@ -91,11 +93,19 @@
               <td data-label="Repeats">${RecurrenceFormat.of(w)} (${w.getZone()})</td>
               <td data-label="Applies to">${scope(w.getScope())}</td>
               <td data-label="Action">
-                <form method="post" action="/windows/${Links.encode(w.getName())}/remove">
-                  <input type="hidden" name="csrf" value="${frame.csrf()}">
-                  <label class="check"><input type="checkbox" required> It is no longer needed</label>
-                  <button id="remove-window-${w.getName()}" disabled="${!frame.mayOperate() || (frame.limited() && w.getScope().getClustersCount() == 0)}">Remove</button>
-                </form>
+                @if(w.getReadOnly())
+                  It also applies to other clusters
+                @elseif(user.isPresent())
+                  Script ${user.get().getName()} needs it
+                @else
+                  <form method="post" action="/windows/${Links.encode(w.getName())}/remove">
+                    <input type="hidden" name="csrf" value="${frame.csrf()}">
+                    <input type="hidden" name="seen" value="${Action.seen(w.getAt())}">
+                    <input type="hidden" name="zone" value="${days.zone()}">
+                    <label class="check"><input type="checkbox" required> It is no longer needed</label>
+                    <button id="remove-window-${w.getName()}" disabled="${!frame.mayOperate()}">Remove</button>
+                  </form>
+                @endif
               </td>
             </tr>
           @endfor
@@ -120,11 +130,17 @@
               <td data-label="Applies to">${scope(f.getScope())}</td>
               <td data-label="Reason">${f.getReason()} (${f.getBy()})</td>
               <td data-label="Action">
-                <form method="post" action="/freezes/${Links.encode(f.getName())}/remove">
-                  <input type="hidden" name="csrf" value="${frame.csrf()}">
-                  <label class="check"><input type="checkbox" required> Blocked work may start</label>
-                  <button id="remove-${f.getName()}" disabled="${!frame.mayOperate() || (frame.limited() && f.getScope().getClustersCount() == 0)}">Remove</button>
-                </form>
+                @if(f.getReadOnly())
+                  It also applies to other clusters
+                @else
+                  <form method="post" action="/freezes/${Links.encode(f.getName())}/remove">
+                    <input type="hidden" name="csrf" value="${frame.csrf()}">
+                    <input type="hidden" name="seen" value="${Action.seen(f.getAt())}">
+                    <input type="hidden" name="zone" value="${days.zone()}">
+                    <label class="check"><input type="checkbox" required> Blocked work may start</label>
+                    <button id="remove-${f.getName()}" disabled="${!frame.mayOperate()}">Remove</button>
+                  </form>
+                @endif
               </td>
             </tr>
           @endfor
@@ -159,7 +175,8 @@
         <select name="rule" data-option>
           <option value="FREQ=WEEKLY">Every week on that day</option>
           <option value="FREQ=DAILY">Every day</option>
-          <option value="FREQ=MONTHLY">Every month on that date</option>
+          <option value="FREQ=MONTHLY">Every month that has that date</option>
+          <option value="FREQ=MONTHLY;BYMONTHDAY=-1">Every month on its last day</option>
           <option value="">Never</option>
         </select>
       </label>

@@ -1,9 +1,10 @@
 @import dev.rota.coordinator.web.view.Frame
 @import dev.rota.coordinator.web.view.Links
 @import dev.rota.coordinator.web.view.LogTail
+@import dev.rota.summary.RunSummary
 @import dev.rota.wire.operator.v1.Explanation
 @import dev.rota.wire.operator.v1.Run
-@import java.util.List
+@import dev.rota.wire.operator.v1.RunControl
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Frame frame
 @param Run run
@@ -12,8 +13,8 @@
 @param LogTail log
 @template.part.layout(frame = frame, title = run.getId(), refreshMs = 2000, content = @`
   <div id="run" data-live>
-    <h1>Run ${run.getId()} <span id="state">@template.part.badge(state = run.getState())</span></h1>
-    <p class="subtitle">${run.getStepsDone()} of ${count(run.getStepsTotal(), "step")} done · started ${time(run.getStartedAt())} by ${run.getBy()}</p>
+    <h1>Run ${run.getId()} <span id="state">@template.part.runBadge(run = run)</span></h1>
+    <p class="subtitle">${run.getStepsDone()} of ${count(run.getStepsTotal(), "step")} finished · started ${time(run.getStartedAt())} by ${run.getBy()} · <a id="script" href="${Links.script(run.getId())}">Script</a></p>
     <section class="card edge ${tone(run.getState())}">
       <p class="lines">${sentence(readable(headline(why)))}</p>
       @template.part.evidence(lines = why.getEvidenceList())
@@ -25,7 +26,7 @@
           @for(var step : run.getStepsList())
             <tr>
               <th scope="row">${step.getNumber()}. ${step.getTitle()}${step.getInFinally() ? " (finally)" : ""}</th>
-              <td data-label="State">@template.part.badge(state = step.getState())</td>
+              <td data-label="State">@template.part.badge(state = run.hasEndedAt() && !step.hasStartedAt() ? "not reached" : step.getState())</td>
               <td data-label="Rollout">@if(!step.getRollout().isEmpty())<a href="${Links.rollout(step.getRollout())}">${step.getRollout()}</a>@endif</td>
               <td data-label="Result">${readable(step.getSaid())}</td>
             </tr>
@@ -38,19 +39,22 @@
   <div id="answers" data-live>
     @if(why.getAnswersCount() > 0)
       <section class="card">
+        @if(run.getRollout().hasHold())
+          <p class="buttons"><a id="answer-hold" class="button primary" href="${Links.rollout(run.getRollout().getId())}">Answer the hold of ${run.getRollout().getId()}</a></p>
+        @endif
         <ul class="actions">
           @for(var answer : why.getAnswersList())
-            !{String control = answer.getName().split(" ", 2)[0];}
+            !{String control = RunSummary.verb(answer.getRunControl());}
             <li>
               <div>
-                @if(List.of("confirm", "retry", "abort").contains(control) && answer.getCommand().startsWith("rota run "))
+                @if(answer.hasRunControl())
                   <form method="post" action="${Links.run(run.getId())}/control">
                     <input type="hidden" name="csrf" value="${frame.csrf()}">
                     <input type="hidden" name="seen" value="${seen}">
-                    @if(control.equals("abort"))
+                    @if(answer.getRunControl() == RunControl.RUN_CONTROL_ABORT)
                       <label class="check"><input type="checkbox" id="sure" required> No further step may start</label>
                     @endif
-                    <button id="do-${control}" name="do" value="${control}" disabled="${!frame.mayOperate()}">${control.equals("confirm") ? "Confirm" : control.equals("retry") ? "Retry" : "Abort"}</button>
+                    <button id="do-${control}" name="do" value="${control}" disabled="${!frame.mayOperate()}">${sentence(control)}</button>
                   </form>
                 @endif
               </div>

@@ -7,6 +7,6 @@
 <div class="card edge bad">
   <p>${pause.getBy()} paused all rollouts: ${pause.getReason()}</p>
   @if(!frame.limited())
-    @template.part.actions(frame = frame, actions = List.of(new Action("Resume all", "let all rollouts continue", "rota hold --release", "/resume-all", Action.Kind.DIRECT, "")))
+    @template.part.actions(frame = frame, actions = List.of(new Action("Resume all", "let all rollouts continue", "rota hold --release", "/resume-all", Action.Kind.DIRECT, Action.seen(pause.getAt()))))
   @endif
 </div>

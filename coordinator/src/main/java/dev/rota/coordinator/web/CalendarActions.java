@@ -9,13 +9,18 @@ import dev.rota.coordinator.service.request.Requests;
 import dev.rota.coordinator.web.view.Links;
 import dev.rota.wire.operator.v1.AddFreezeRequest;
 import dev.rota.wire.operator.v1.AddWindowRequest;
+import dev.rota.wire.operator.v1.Calendar;
+import dev.rota.wire.operator.v1.Freeze;
+import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.HoldAllRequest;
 import dev.rota.wire.operator.v1.ReleaseAllRequest;
 import dev.rota.wire.operator.v1.RemoveFromCalendarRequest;
+import dev.rota.wire.operator.v1.Window;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
+import java.util.Optional;
 
 /** Adds and removes windows, freezes and the global pause. */
 final class CalendarActions {
@@ -36,7 +41,7 @@ final class CalendarActions {
             q.getFreezeBuilder().getScopeBuilder().addClusters(visit.field("cluster"));
         }
         var unused = visit.change("AddFreeze", calendar::addFreeze, q.build());
-        return Reply.redirect("/calendar");
+        return toCalendar(visit);
     }
 
     private static Timestamp time(Visit visit, String name) throws Refusal {
@@ -53,12 +58,15 @@ final class CalendarActions {
     }
 
     Reply removeFreeze(Visit visit) throws Refusal {
-        RemoveFromCalendarRequest q = RemoveFromCalendarRequest.newBuilder()
-                .setRequestId(Visit.requestId())
-                .setName(visit.segment(1))
-                .build();
+        RemoveFromCalendarRequest q = removal(visit);
+        visit.requireSeen(
+                "freeze " + q.getName(),
+                current(visit).getFreezesList().stream()
+                        .filter(freeze -> freeze.getName().equals(q.getName()))
+                        .map(Freeze::getAt)
+                        .findFirst());
         var unused = visit.change("RemoveFreeze", calendar::removeFreeze, q);
-        return Reply.redirect("/calendar");
+        return toCalendar(visit);
     }
 
     Reply pauseAll(Visit visit) throws Refusal {
@@ -71,6 +79,11 @@ final class CalendarActions {
     }
 
     Reply resumeAll(Visit visit) throws Refusal {
+        visit.requireSeen(
+                "the pause",
+                Optional.of(current(visit))
+                        .filter(Calendar::hasStandstill)
+                        .map(now -> now.getStandstill().getAt()));
         ReleaseAllRequest q =
                 ReleaseAllRequest.newBuilder().setRequestId(Visit.requestId()).build();
         var unused = visit.change("ReleaseAll", calendar::releaseAll, q);
@@ -93,15 +106,33 @@ final class CalendarActions {
             q.getWindowBuilder().getScopeBuilder().addClusters(visit.field("cluster"));
         }
         var unused = visit.change("AddWindow", calendar::addWindow, q.build());
-        return Reply.redirect(Links.with("/calendar", "zone", visit.field("zone")));
+        return toCalendar(visit);
     }
 
     Reply removeWindow(Visit visit) throws Refusal {
-        RemoveFromCalendarRequest q = RemoveFromCalendarRequest.newBuilder()
+        RemoveFromCalendarRequest q = removal(visit);
+        visit.requireSeen(
+                "window " + q.getName(),
+                current(visit).getWindowsList().stream()
+                        .filter(window -> window.getName().equals(q.getName()))
+                        .map(Window::getAt)
+                        .findFirst());
+        var unused = visit.change("RemoveWindow", calendar::removeWindow, q);
+        return toCalendar(visit);
+    }
+
+    private static RemoveFromCalendarRequest removal(Visit visit) {
+        return RemoveFromCalendarRequest.newBuilder()
                 .setRequestId(Visit.requestId())
                 .setName(visit.segment(1))
                 .build();
-        var unused = visit.change("RemoveWindow", calendar::removeWindow, q);
-        return Reply.redirect("/calendar");
+    }
+
+    private Calendar current(Visit visit) throws Refusal {
+        return visit.read(calendar::calendar, GetCalendarRequest.getDefaultInstance());
+    }
+
+    private static Reply toCalendar(Visit visit) {
+        return Reply.redirect(Links.with("/calendar", "zone", visit.field("zone")));
     }
 }

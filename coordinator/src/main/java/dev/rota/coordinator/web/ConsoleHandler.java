@@ -31,6 +31,9 @@ public final class ConsoleHandler extends Handler.Abstract {
     private static final Logger LOG = LoggerFactory.getLogger(ConsoleHandler.class);
     private static final int MAX_FIELDS = 50;
     private static final int MAX_FORM_BYTES = 32 << 10;
+    /** A script may have 64 KB, and a form takes three bytes for a special character and six for a line break. */
+    private static final int MAX_SCRIPT_FORM_BYTES = 6 * (64 << 10);
+
     private static final int MAX_DISCARDED_BYTES = 1 << 20;
 
     private static final Set<String> DOWNLOADS = Set.of("GET /rollouts/*/log", "GET /rollouts/*/report");
@@ -125,8 +128,15 @@ public final class ConsoleHandler extends Handler.Abstract {
             Exchange exchange = new Exchange(request, fields, services.trail());
             send(reply(exchange), response, Callback.from(exchange::sent, callback));
         };
-        Runnable refuse = () -> Response.writeError(request, response, callback, HttpStatus.BAD_REQUEST_400);
-        if (request.getLength() > MAX_FORM_BYTES && request.getLength() <= MAX_DISCARDED_BYTES) {
+        int maxBytes = Request.getPathInContext(request).equals("/scripts") ? MAX_SCRIPT_FORM_BYTES : MAX_FORM_BYTES;
+        Runnable refuse = () -> send(
+                outside(
+                        new Exchange(request, Fields.EMPTY, services.trail()),
+                        HttpStatus.BAD_REQUEST_400,
+                        "the form is too large or damaged, so nothing was done"),
+                response,
+                callback);
+        if (request.getLength() > maxBytes && request.getLength() <= MAX_DISCARDED_BYTES) {
             // Closing a connection with unread input resets it, and the client may then lose the answer.
             Content.Source.consumeAll(request, Callback.from(refuse, callback::failed));
         } else if (request.getMethod().equals("POST")) {
@@ -135,7 +145,7 @@ public final class ConsoleHandler extends Handler.Abstract {
                     request,
                     StandardCharsets.UTF_8,
                     MAX_FIELDS,
-                    MAX_FORM_BYTES,
+                    maxBytes,
                     Promise.Invocable.from(InvocationType.BLOCKING, respond, failure -> refuse.run()));
         } else {
             respond.accept(Request.extractQueryParameters(request));
@@ -240,7 +250,7 @@ public final class ConsoleHandler extends Handler.Abstract {
                 Templates.render("signedOut", Map.of("message", message, "denied", signsIn, "provider", provider)));
     }
 
-    private static int status(Refusal e) {
+    static int status(Refusal e) {
         return switch (e.kind()) {
             case USAGE -> HttpStatus.BAD_REQUEST_400;
             case DENIED -> HttpStatus.FORBIDDEN_403;

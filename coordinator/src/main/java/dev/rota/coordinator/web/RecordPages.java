@@ -15,6 +15,7 @@ import dev.rota.wire.operator.v1.ListReleasesRequest;
 import dev.rota.wire.operator.v1.ListRunsRequest;
 import dev.rota.wire.operator.v1.PreviewWindowsRequest;
 import dev.rota.wire.operator.v1.Release;
+import dev.rota.wire.operator.v1.StandingScript;
 import dev.rota.wire.operator.v1.Status;
 import dev.rota.wire.operator.v1.Window;
 import dev.rota.wire.operator.v1.WindowPreview;
@@ -52,7 +53,9 @@ final class RecordPages {
                         Stream.of("UTC"))
                 .distinct()
                 .toList();
-        String zone = zones.contains(visit.field("zone")) ? visit.field("zone") : zones.get(0);
+        String zone = ZoneId.getAvailableZoneIds().contains(visit.field("zone")) ? visit.field("zone") : zones.get(0);
+        List<StandingScript> standing = visit.read(services.api().scripts()::list, ListRunsRequest.getDefaultInstance())
+                .getStandingList();
         Status status = visit.read(services.api().status()::getStatus, GetStatusRequest.getDefaultInstance());
         return visit.page(
                 "calendar",
@@ -66,12 +69,11 @@ final class RecordPages {
                         "zones",
                         zones,
                         "days",
-                        new CalendarDays(calendar, preview, ZoneId.of(zone), visit.number("page")),
+                        new CalendarDays(calendar, preview, standing, ZoneId.of(zone), visit.number("page")),
                         "runs",
                         status.getRunsList(),
                         "standing",
-                        visit.read(services.api().scripts()::list, ListRunsRequest.getDefaultInstance())
-                                .getStandingList(),
+                        standing,
                         "waiting",
                         visit.read(services.queries()::history).stream()
                                 .filter(r -> r.state().equals("waiting"))

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.web;
 
+import com.google.common.collect.Maps;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.OperatorApi;
@@ -7,6 +8,7 @@ import dev.rota.coordinator.service.request.Requests;
 import dev.rota.coordinator.web.view.Links;
 import dev.rota.coordinator.web.view.LogTail;
 import dev.rota.script.ScriptFile;
+import dev.rota.summary.RunSummary;
 import dev.rota.wire.operator.v1.ControlRunRequest;
 import dev.rota.wire.operator.v1.ControlStandingScriptRequest;
 import dev.rota.wire.operator.v1.ExplainRequest;
@@ -18,20 +20,19 @@ import dev.rota.wire.operator.v1.Run;
 import dev.rota.wire.operator.v1.RunControl;
 import dev.rota.wire.operator.v1.RunScriptRequest;
 import dev.rota.wire.operator.v1.ScriptAnswer;
+import dev.rota.wire.operator.v1.ScriptProblem;
 import dev.rota.wire.operator.v1.StandingControl;
+import dev.rota.wire.operator.v1.StandingScript;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpStatus;
 
 /** Checks and starts scripts, and follows and controls their runs. */
 final class ScriptPages {
-    private static final Map<String, RunControl> RUN_CONTROLS = Map.of(
-            "confirm",
-            RunControl.RUN_CONTROL_CONFIRM,
-            "retry",
-            RunControl.RUN_CONTROL_RETRY,
-            "abort",
-            RunControl.RUN_CONTROL_ABORT);
+    private static final Map<String, RunControl> RUN_CONTROLS = Maps.uniqueIndex(
+            List.of(RunControl.RUN_CONTROL_CONFIRM, RunControl.RUN_CONTROL_RETRY, RunControl.RUN_CONTROL_ABORT),
+            RunSummary::verb);
     private static final Map<String, StandingControl> STANDING_CONTROLS = Map.of(
             "pause",
             StandingControl.STANDING_CONTROL_PAUSE,
@@ -47,49 +48,74 @@ final class ScriptPages {
     }
 
     Reply list(Visit visit) throws Refusal {
-        return page(visit, "", ScriptAnswer.getDefaultInstance());
+        return page(visit, ScriptAnswer.getDefaultInstance(), Optional.empty());
     }
 
-    /** Only the button that runs the script starts it. A script with errors of its own is checked for the others. */
+    /** Whatever is wrong with a script, the answer is the form with its text. */
     Reply submit(Visit visit) throws Refusal {
-        String text = visit.text("script");
-        ScriptFile file;
         try {
-            file = ScriptFile.parse(text);
+            return submit(visit, ScriptFile.parse(visit.text("script")));
         } catch (ConfigException e) {
-            return page(
-                    visit,
-                    text,
-                    ScriptAnswer.newBuilder()
-                            .addProblems(ScriptFile.problem(String.valueOf(e.getMessage())))
-                            .build());
+            return refused(visit, ScriptFile.problem(String.valueOf(e.getMessage())));
+        } catch (Refusal no) {
+            if (no.kind() == Refusal.Kind.UNAVAILABLE) {
+                throw no;
+            }
+            ScriptProblem problem = ScriptProblem.newBuilder()
+                    .setSentence(String.valueOf(no.getMessage()))
+                    .build();
+            return refused(visit, problem).withStatus(ConsoleHandler.status(no));
         }
-        boolean check = !visit.field("do").equals("run") || !file.problems().isEmpty();
+    }
+
+    /** A script with errors of its own is checked for the others. Another operator's script is replaced only after a page has said so. */
+    private Reply submit(Visit visit, ScriptFile file) throws Refusal {
+        Optional<StandingScript> replaced = standing(visit, file.script().getName())
+                .filter(old -> file.script().getRepeat()
+                        && !old.getBy().equals(visit.operator().name()));
+        boolean starts = visit.field("do").equals("run")
+                && file.problems().isEmpty()
+                && replaced.stream().allMatch(old -> visit.hasSeen(old.getSubmittedAt()));
         ScriptAnswer answer = visit.change(
                 "RunScript",
                 api.scripts()::run,
                 RunScriptRequest.newBuilder()
                         .setRequestId(Visit.requestId())
                         .setScript(file.script())
-                        .setCheck(check)
+                        .setCheck(!starts)
                         .build());
         if (answer.hasRun() || answer.hasStanding()) {
             return Reply.redirect(answer.hasRun() ? Links.run(answer.getRun().getId()) : "/scripts");
         }
-        return page(visit, text, file.placed(answer));
+        return page(visit, file.placed(answer), replaced);
     }
 
-    private Reply page(Visit visit, String text, ScriptAnswer answer) throws Refusal {
+    private Reply refused(Visit visit, ScriptProblem problem) throws Refusal {
+        return page(visit, ScriptAnswer.newBuilder().addProblems(problem).build(), Optional.empty());
+    }
+
+    private Reply page(Visit visit, ScriptAnswer answer, Optional<StandingScript> replaced) throws Refusal {
+        ListRunsRequest.Builder q = ListRunsRequest.newBuilder();
+        if (!visit.field("show").isEmpty()) {
+            q.setTextOf(visit.field("show"));
+        }
         Reply page = visit.page(
                 "scripts",
                 Map.of(
-                        "runs",
-                        visit.read(api.scripts()::list, ListRunsRequest.getDefaultInstance()),
-                        "text",
-                        text,
-                        "answer",
-                        answer));
+                        "runs", visit.read(api.scripts()::list, q.build()),
+                        "shown", q.getTextOf(),
+                        "text", visit.text("script"),
+                        "answer", answer,
+                        "replaced", replaced));
         return answer.getProblemsCount() > 0 ? page.withStatus(HttpStatus.BAD_REQUEST_400) : page;
+    }
+
+    private Optional<StandingScript> standing(Visit visit, String name) throws Refusal {
+        return visit.read(api.scripts()::list, ListRunsRequest.newBuilder().setName(name).build())
+                .getStandingList()
+                .stream()
+                .filter(script -> script.getName().equals(name))
+                .findFirst();
     }
 
     Reply show(Visit visit) throws Refusal {
@@ -129,6 +155,8 @@ final class ScriptPages {
     }
 
     Reply controlStanding(Visit visit) throws Refusal {
+        visit.requireSeen(
+                "script " + visit.segment(1), standing(visit, visit.segment(1)).map(StandingScript::getSubmittedAt));
         var unused = visit.change(
                 "ControlStandingScript",
                 api.scripts()::controlStanding,

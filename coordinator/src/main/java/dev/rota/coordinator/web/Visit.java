@@ -1,12 +1,14 @@
 package dev.rota.coordinator.web;
 
 import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
 import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.request.Requests;
+import dev.rota.coordinator.web.view.Action;
 import dev.rota.coordinator.web.view.Frame;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -87,6 +89,18 @@ final class Visit {
                     "SubmitForm",
                     "the form does not belong to this session; load the page again");
         }
+    }
+
+    /** Refuses a form whose subject was created at another time than the one that its page showed. */
+    void requireSeen(String subject, Optional<Timestamp> created) throws Refusal {
+        if (created.isPresent() && !hasSeen(created.get())) {
+            throw new Refusal(
+                    Refusal.Kind.REFUSED, subject + " has changed since this page was shown, so nothing was done");
+        }
+    }
+
+    boolean hasSeen(Timestamp created) {
+        return Action.seen(created).equals(field("seen"));
     }
 
     private String csrfToken() {

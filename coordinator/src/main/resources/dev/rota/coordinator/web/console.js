@@ -11,6 +11,8 @@ const REST_FACTOR = 5;
 const refreshMs = Number(document.body.dataset.refresh);
 const unavailable = document.body.dataset.unavailable === "true";
 const rendered = new Map([...document.querySelectorAll("[data-live]")].map((region) => [region.id, region.innerHTML]));
+// A page whose address leaves a choice open, such as the calendar's zone, names the address that repeats its choice.
+const source = document.querySelector("[data-source]")?.dataset.source ?? location.href;
 let timer = 0;
 let due = Date.now();
 let fetching = false;
@@ -28,7 +30,7 @@ function markStale(stale) {
 
 function replace(region, fresh) {
   const focused = region.contains(document.activeElement) ? document.activeElement : null;
-  const focusable = () => [...region.querySelectorAll("a, button, summary")];
+  const focusable = () => [...region.querySelectorAll("a, button, summary, input, select, textarea")];
   const position = focusable().indexOf(focused);
   const open = new Map([...region.querySelectorAll("details[id]")].map((details) => [details.id, details.open]));
   rendered.set(region.id, fresh.innerHTML);
@@ -36,6 +38,7 @@ function replace(region, fresh) {
   region.replaceChildren(...fresh.childNodes);
   for (const details of region.querySelectorAll("details[id]")) details.open = open.get(details.id) ?? details.open;
   if ("tail" in region.dataset) region.scrollTop = region.scrollHeight;
+  restoreDrafts(region);
   // Buttons have ids, so the focus never moves to a different action.
   const same = focused?.id ? document.getElementById(focused.id) : focusable()[position];
   if (same && same.textContent === focused.textContent) same.focus({ preventScroll: true });
@@ -93,7 +96,7 @@ async function poll() {
   let pause = RETRY_MS;
   try {
     await fetchSessionKey();
-    const response = await request(refreshMs > 0 ? location.href : "/session");
+    const response = await request(refreshMs > 0 ? source : "/session");
     if (response.status === 401 || response.status === 404 || (response.ok && unavailable)) {
       location.replace(document.querySelector("#refusal") && !unavailable ? "/" : location.pathname + location.search);
       return;
@@ -120,6 +123,59 @@ function schedule(pause) {
   timer = setTimeout(poll, pause);
 }
 
+// What is typed into a form stays in this tab until the coordinator has accepted it. Consent to a loss is never repeated.
+function draftFields(form) {
+  return [...form.querySelectorAll("input[name]:not([type=hidden], [name=accept-loss]), select, textarea")];
+}
+
+function draftKey(form) {
+  const subject = [...form.querySelectorAll("[type=hidden]:not([name=csrf], [name=seen])")].map((field) => field.value);
+  return JSON.stringify([document.getElementById("user").textContent, form.getAttribute("action"), ...subject]);
+}
+
+const contentOf = (field) => (["checkbox", "radio"].includes(field.type) ? "checked" : "value");
+const fieldId = (field) => (field.type === "radio" ? `${field.name}=${field.value}` : field.name);
+
+function saveDraft(form) {
+  if (form?.method !== "post" || draftFields(form).length === 0) return;
+  const draft = Object.fromEntries(draftFields(form).map((field) => [fieldId(field), field[contentOf(field)]]));
+  sessionStorage.setItem(draftKey(form), JSON.stringify(draft));
+}
+
+function restoreDrafts(root) {
+  for (const form of root.querySelectorAll("form[method=post]")) {
+    const draft = JSON.parse(sessionStorage.getItem(draftKey(form))) ?? {};
+    for (const field of draftFields(form)) {
+      const content = draft[fieldId(field)];
+      if (content === undefined || content === field[contentOf(field)]) continue;
+      field[contentOf(field)] = content;
+      field.closest("details")?.setAttribute("open", "");
+    }
+  }
+}
+
+const session = () => document.querySelector("[name=csrf]").value;
+
+function noteSubmission(form) {
+  const ownText = (label) => [...label.childNodes].filter((node) => node instanceof Text).map((node) => node.data).join("").trim();
+  const labels = [...form.querySelectorAll("label > [name]")].map((field) => [field.name, ownText(field.parentElement)]);
+  sessionStorage.setItem("submitted", JSON.stringify({ key: draftKey(form), session: session(), labels }));
+  if (form.matches(".user")) sessionStorage.clear();
+}
+
+// An accepted form is answered with a redirect. A refusal is worded for the command line, so its flags get the names of their fields.
+function settleSubmission() {
+  const submitted = JSON.parse(sessionStorage.getItem("submitted"));
+  sessionStorage.removeItem("submitted");
+  if (submitted?.session !== session()) return;
+  if (performance.getEntriesByType("navigation")[0].redirectCount > 0) sessionStorage.removeItem(submitted.key);
+  const refusal = document.querySelector("#refusal .lines");
+  const flags = new Set(refusal?.textContent.match(/(?<=--)[a-z-]+/g));
+  for (const [name, label] of submitted.labels.filter(([name]) => flags.delete(name))) {
+    refusal.append(`\nIn the form, --${name} is the field “${label}”.`);
+  }
+}
+
 function showCommand(form) {
   const quote = (word) => (/^[\w.,:=/+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
   const words = [...form.querySelectorAll("[data-option]")].flatMap((field) => {
@@ -133,6 +189,9 @@ function showCommand(form) {
   return words.length > 0;
 }
 
+settleSubmission();
+restoreDrafts(document);
+for (const type of ["input", "change"]) document.addEventListener(type, (event) => saveDraft(event.target.form));
 for (const form of document.querySelectorAll("form[data-command]")) {
   const command = form.querySelector(".command");
   const initial = command.textContent;
@@ -143,9 +202,14 @@ for (const form of document.querySelectorAll("form[data-command]")) {
 }
 document.querySelector("[data-back]")?.addEventListener("click", () => history.back());
 document.addEventListener("submit", (event) => {
+  const form = event.target;
   // A second click would repeat the request.
-  if (event.target.classList.contains("busy")) event.preventDefault();
-  else if (event.target.method === "post" && !event.target.dataset.console) event.target.classList.add("busy");
+  if (form.classList.contains("busy")) {
+    event.preventDefault();
+  } else if (form.method === "post" && !form.dataset.console) {
+    form.classList.add("busy");
+    noteSubmission(form);
+  }
 });
 addEventListener("pageshow", (event) => event.persisted && location.reload());
 addEventListener("pointerdown", () => (pressedAt = Date.now()));

@@ -10,6 +10,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.artifact.source.PublishedReleases;
+import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.grpc.audit.AuditInterceptor;
 import dev.rota.coordinator.grpc.operator.OperatorServices;
@@ -46,6 +47,8 @@ import dev.rota.coordinator.web.ConsoleHandler;
 import dev.rota.coordinator.web.ConsoleServices;
 import dev.rota.coordinator.web.ReportRenderer;
 import dev.rota.coordinator.web.oidc.IdentityProvider;
+import dev.rota.coordinator.web.view.Action;
+import dev.rota.coordinator.web.view.Links;
 import dev.rota.net.ProxySettings;
 import dev.rota.wire.operator.v1.AddFreezeRequest;
 import dev.rota.wire.operator.v1.AddWindowRequest;
@@ -77,12 +80,15 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.jsoup.Jsoup;
+import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -458,13 +464,76 @@ final class ClusterRightsTest {
     }
 
     @Test
-    void theConsolePlansAReload() throws IOException, InterruptedException {
-        shop.moduleChanged();
-        try (HttpListener listener = HttpListener.start(
+    void aStalePageRemovesNothingAndARemovalIsInTheAuditLogOfItsCluster() throws IOException, InterruptedException {
+        try (HttpListener listener = console()) {
+            String owner = services.sessions().signIn(person(OWNER)).join();
+            String seen = "do=remove&seen=" + Action.seen(TimeCodec.timestamp(shop.now()));
+            for (String route : List.of("POST /scripts/*/control", "POST /freezes/*/remove", "POST /windows/*/remove")) {
+                assertThat(visit(listener, owner, route, "do=remove&seen=1-0").body())
+                        .as(route)
+                        .contains("chat-only has changed since");
+                assertThat(visit(listener, owner, route, seen).statusCode())
+                        .as(route)
+                        .isEqualTo(303);
+            }
+
+            assertThat(visit(listener, owner, "GET /audit?cluster=chat").body())
+                    .contains("remove-standing-script", "remove-freeze", "remove-window");
+        }
+    }
+
+    @Test
+    void aLimitedOperatorIsOfferedNoSharedWindowAndSeesNoOtherScript() throws IOException, InterruptedException {
+        try (HttpListener listener = console()) {
+            String other = services.sessions().signIn(person(OTHER)).join();
+
+            assertThat(visit(listener, other, "GET /calendar").body())
+                    .contains("shared", "It also applies to other clusters")
+                    .doesNotContain("/windows/shared/remove");
+            for (String script : List.of("chat-only", "chat-job", "chat-job-1", "typo")) {
+                assertThat(visit(listener, other, "GET /scripts?show=" + script).statusCode())
+                        .as(script)
+                        .isEqualTo(403);
+            }
+        }
+    }
+
+    @Test
+    void anotherOperatorsScriptIsReplacedOnlyAfterAPageHasSaidSo() throws IOException, InterruptedException {
+        String script = "{name: chat-only, in-window: chat-only, repeat: true, steps: [restart: {cluster: chat}]}";
+        String form = "do=run&script=" + Links.encode(script + "\n#".repeat(30_000));
+        try (HttpListener listener = console()) {
+            String owner = services.sessions().signIn(person(OWNER)).join();
+
+            Document page = Jsoup.parse(visit(listener, owner, "POST /scripts", form).body());
+            assertThat(page.select("#run-script").text()).as(page.text()).isEqualTo("Replace the script of oidc:root");
+            assertThat(submitter("chat-only")).isEqualTo("oidc:root");
+
+            String seen = page.expectFirst("form[action=/scripts] [name=seen]").val();
+            visit(listener, owner, "POST /scripts", form + "&seen=" + seen);
+            assertThat(submitter("chat-only")).isEqualTo("oidc:owner");
+            assertThat(visit(listener, owner, "POST /scripts", form.repeat(4)).body())
+                    .contains("The form is too large");
+        }
+    }
+
+    private String submitter(String script) {
+        return Objects.requireNonNull(shop.coordinator().state().runs().standing().get(script))
+                .by();
+    }
+
+    private HttpListener console() throws IOException {
+        return HttpListener.start(
                 "web",
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 Optional.empty(),
-                new ConsoleHandler(services))) {
+                new ConsoleHandler(services));
+    }
+
+    @Test
+    void theConsolePlansAReload() throws IOException, InterruptedException {
+        shop.moduleChanged();
+        try (HttpListener listener = console()) {
             String owner = services.sessions().signIn(person(OWNER)).join();
             assertThat(visit(listener, owner, "GET /clusters/chat").body()).contains("/clusters/chat/reload");
             HttpResponse<String> created = visit(listener, owner, "POST /clusters/chat/reload", "modules=carts");

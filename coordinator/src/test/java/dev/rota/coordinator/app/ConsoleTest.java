@@ -9,6 +9,7 @@ import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.security.Authority;
 import dev.rota.coordinator.security.WebCertificate;
+import dev.rota.coordinator.web.view.Action;
 import dev.rota.coordinator.web.view.Links;
 import dev.rota.coordinator.web.view.RolloutAction;
 import dev.rota.net.PemFiles;
@@ -185,8 +186,10 @@ final class ConsoleTest {
         await().atMost(Installation.PATIENCE)
                 .untilAsserted(() -> assertThat(sent).content().contains("\n" + operator.origin() + "/calendar\n"));
 
-        operator.post("/freezes/" + freeze.getName() + "/remove", "csrf", token);
-        operator.post("/resume-all", "csrf", token);
+        operator.post("/freezes/" + freeze.getName() + "/remove", "csrf", token, "seen", Action.seen(freeze.getAt()));
+        assertThat(operator.post("/resume-all", "csrf", token, "seen", "an earlier pause").statusCode())
+                .isEqualTo(409);
+        operator.post("/resume-all", "csrf", token, "seen", operator.field("/calendar", "seen"));
 
         assertThat(api.getCalendar(all).getFreezesList()).isEmpty();
         assertThat(api.getCalendar(all).hasStandstill()).isFalse();
@@ -208,6 +211,9 @@ final class ConsoleTest {
 
         assertThat(viewer.get("/releases").body()).contains("patch releases in window sunday, at least 2h old");
         assertThat(viewer.get("/calendar").body()).contains("every week on Sun at 02:00");
+        q.setRequestId("m").getWindowBuilder().setName("monthly").setStart("2026-01-31T02:00").setRule("FREQ=MONTHLY");
+        OperatorGrpc.newBlockingStub(site.channel("c1", "admin")).addWindow(q.build());
+        assertThat(viewer.get("/calendar").body()).contains("every month on day 31 (not in shorter months)");
 
         RunScriptRequest.Builder standing = RunScriptRequest.newBuilder().setRequestId("s");
         standing.getScriptBuilder()

@@ -32,9 +32,9 @@ public record ResponseFilter(ClusterRights rights) {
                 .clearWindows()
                 .addAllWindows(all.getWindowsList().stream()
                         .filter(w -> rights.isAffected(w.getScope().getClustersList()))
-                        .map(w -> rights.limited()
-                                ? w.toBuilder().setScope(own(w.getScope())).build()
-                                : w)
+                        .map(w -> rights.hasAll(w.getScope().getClustersList())
+                                ? w
+                                : w.toBuilder().setScope(own(w.getScope())).setReadOnly(true).build())
                         .toList())
                 .build();
     }
@@ -42,9 +42,9 @@ public record ResponseFilter(ClusterRights rights) {
     private List<Freeze> freezes(List<Freeze> all) {
         return all.stream()
                 .filter(f -> rights.isAffected(f.getScope().getClustersList()))
-                .map(f -> rights.limited()
-                        ? f.toBuilder().setScope(own(f.getScope())).build()
-                        : f)
+                .map(f -> rights.hasAll(f.getScope().getClustersList())
+                        ? f
+                        : f.toBuilder().setScope(own(f.getScope())).setReadOnly(true).build())
                 .toList();
     }
 

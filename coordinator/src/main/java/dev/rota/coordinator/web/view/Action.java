@@ -1,5 +1,6 @@
 package dev.rota.coordinator.web.view;
 
+import com.google.protobuf.Timestamp;
 import dev.rota.wire.operator.v1.Answer;
 
 /**
@@ -17,6 +18,11 @@ public record Action(String label, String effect, String command, String href, K
         CONFIRMED,
         /** It opens another page. */
         LINK
+    }
+
+    /** Tells an object from others that had its name, by the time of its creation. */
+    public static String seen(Timestamp created) {
+        return created.getSeconds() + "-" + created.getNanos();
     }
 
     static Action commandOnly(Answer answer) {

@@ -27,6 +27,12 @@ public record Bar(double from, double to, String style, String name, String titl
         return to - from >= (name.length() + 1) * WIDTH_PER_CHARACTER ? name : "";
     }
 
+    /** The parts of one rollout may share a lane. */
+    boolean overlaps(Bar other) {
+        boolean sameThing = style.equals(other.style) && name.equals(other.name);
+        return !sameThing && from < other.to && other.from < to;
+    }
+
     private static String percent(double share) {
         return Math.round(share * 10_000) / 100.0 + "%";
     }

@@ -6,6 +6,7 @@ import dev.rota.wire.operator.v1.Calendar;
 import dev.rota.wire.operator.v1.Forecast;
 import dev.rota.wire.operator.v1.Opening;
 import dev.rota.wire.operator.v1.PreviewedOpening;
+import dev.rota.wire.operator.v1.StandingScript;
 import dev.rota.wire.operator.v1.WindowPreview;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Lays out windows, freezes and scheduled work by day and local time. */
@@ -34,16 +36,21 @@ public final class CalendarDays {
 
     private final Calendar calendar;
     private final WindowPreview preview;
+    private final Set<String> blocked;
     private final ZoneId zone;
     private final int page;
 
-    /** A row of the chart; {@code text} says the same as its bars. */
-    public record Day(String label, List<Bar> bars, String text) {}
+    /** A row of the chart. The bars of one lane do not overlap. */
+    public record Day(String label, List<List<Bar>> lanes) {}
 
     /** {@code page} counts periods of three weeks from today. */
-    public CalendarDays(Calendar calendar, WindowPreview preview, ZoneId zone, int page) {
+    public CalendarDays(Calendar calendar, WindowPreview preview, List<StandingScript> scripts, ZoneId zone, int page) {
         this.calendar = calendar;
         this.preview = preview;
+        this.blocked = scripts.stream()
+                .filter(script -> script.getState().equals("blocked"))
+                .map(StandingScript::getName)
+                .collect(Collectors.toSet());
         this.zone = zone;
         this.page = Math.min(page, MAX_PAGE);
     }
@@ -92,23 +99,42 @@ public final class CalendarDays {
 
     private Day day(LocalDate date) {
         List<Bar> bars = new ArrayList<>();
-        calendar.getFreezesList()
-                .forEach(f ->
-                        bar(date, f.getFrom(), f.getTo(), "freeze", f.getName()).ifPresent(bars::add));
         for (PreviewedOpening previewed : preview.getOpeningsList()) {
             Opening o = previewed.getOpening();
             if (!previewed.getFrozen()) {
                 bar(date, o.getFrom(), o.getTo(), "window", o.getWindow()).ifPresent(bars::add);
             }
+            previewed.getScriptsList().stream()
+                    .filter(script -> !blocked.contains(script))
+                    .forEach(script ->
+                            bar(date, o.getFrom(), o.getTo(), "work", script).ifPresent(bars::add));
         }
         work().forEach(w -> bar(date, w.getFrom(), w.getTo(), "work", w.getRollout())
                 .map(b ->
                         new Bar(b.from(), Math.max(b.to(), b.from() + MIN_WORK_WIDTH), b.style(), b.name(), b.title()))
                 .ifPresent(bars::add));
-        return new Day(
-                DAY.format(date),
-                bars,
-                bars.isEmpty() ? "nothing" : bars.stream().map(Bar::title).collect(Collectors.joining("; ")));
+        calendar.getFreezesList()
+                .forEach(f ->
+                        bar(date, f.getFrom(), f.getTo(), "freeze", f.getName()).ifPresent(bars::add));
+        return new Day(DAY.format(date), lanes(bars));
+    }
+
+    /** Puts each bar into the first lane that has room for it. A day without bars has one empty lane. */
+    private static List<List<Bar>> lanes(List<Bar> bars) {
+        List<List<Bar>> lanes = new ArrayList<>();
+        lanes.add(new ArrayList<>());
+        for (Bar bar : bars) {
+            lanes.stream()
+                    .filter(lane -> lane.stream().noneMatch(bar::overlaps))
+                    .findFirst()
+                    .ifPresentOrElse(lane -> lane.add(bar), () -> lanes.add(new ArrayList<>(List.of(bar))));
+        }
+        return lanes;
+    }
+
+    /** Says the same as the bars, for those who cannot see them. */
+    public static String text(List<Bar> lane) {
+        return lane.isEmpty() ? "nothing" : lane.stream().map(Bar::title).collect(Collectors.joining("; "));
     }
 
     private Optional<Bar> bar(LocalDate date, Timestamp from, Timestamp to, String style, String name) {

@@ -8,12 +8,14 @@ import dev.rota.wire.operator.v1.Availability;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.Scope;
+import dev.rota.wire.operator.v1.StandingScript;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -126,6 +128,14 @@ public final class Formats {
                 + (r.hasEndedAt()
                         ? ""
                         : "; recorded until " + clock(r.getProbe().getWatchedUntil()));
+    }
+
+    /** When a standing script runs next. */
+    public static String nextRun(StandingScript script, Instant now, Function<Timestamp, String> format) {
+        if (!script.hasNext() || script.getState().equals("blocked")) {
+            return "none";
+        }
+        return TimeCodec.instant(script.getNext()).isAfter(now) ? format.apply(script.getNext()) : "in the current opening";
     }
 
     /** What a window or freeze applies to. */

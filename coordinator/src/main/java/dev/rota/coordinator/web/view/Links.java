@@ -31,6 +31,11 @@ public final class Links {
         return "/runs/" + encode(id);
     }
 
+    /** The text of a standing script, or of a run's script. */
+    public static String script(String nameOrRun) {
+        return with("/scripts", "show", nameOrRun);
+    }
+
     public static String node(String rollout, String node) {
         return with(rollout(rollout), "node", node) + "#steps";
     }
