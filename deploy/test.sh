@@ -162,8 +162,10 @@ if need_jdk; then
   if among core "$chosen"; then
     check "xfsprogs and btrfs-progs, for the tests of clones" "$install" "mkfs.xfs mkfs.btrfs" xfsprogs btrfs-progs
   fi
-  if among soak "$chosen"; then
+  if among soak "$chosen" || among engine "$chosen"; then
     check "Chromium, for the console" "$install" "chromium chromedriver" chromium chromium-driver
+  fi
+  if among soak "$chosen"; then
     [ -z "$lint" ] || start_builder
   fi
   run_maven

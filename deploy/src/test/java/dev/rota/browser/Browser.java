@@ -123,7 +123,14 @@ public final class Browser implements AutoCloseable {
 
     /** Types into a field, or chooses the option of a list that starts with the text. */
     public void type(String selector, String text) {
+        // The console may have restored a draft.
+        script("const e = document.querySelector(arguments[0]); if (e.matches('input, textarea')) e.value = ''", selector);
         driver.findElement(By.cssSelector(selector)).sendKeys(text);
+    }
+
+    /** Types into whatever has the focus. */
+    public void keys(String text) {
+        new Actions(driver).sendKeys(text).perform();
     }
 
     /** Presses Tab until the element has the focus. */
