@@ -23,94 +23,97 @@
 @param List<Window> windows
 @param List<Summary> plans
 !{String path = Links.cluster(cluster.getName());}
+!{boolean idle = cluster.getActiveRollout().isEmpty();}
+<%-- Only the parts of a form that depend on the cluster are live, so that a rollout does not erase what is typed. --%>
+!{String obstacle = !frame.mayOperate() ? "A viewer cannot change anything." : idle ? "" : "Planning is possible once " + cluster.getActiveRollout() + " has ended.";}
 @template.part.layout(frame = frame, title = cluster.getName(), refreshMs = 3000, content = @`
   <div id="heading" data-live>
     <h1>${cluster.getName()}</h1>
     <p class="subtitle">${cluster.getRecipe()} ${String.join(", ", cluster.getVersionsList())} · ${cluster.getServing()} of ${count(cluster.getNodes(), "node")} serving ·
       <a id="history" href="${Links.with("/history", "cluster", cluster.getName())}">history</a> ·
+      @if(offers.backup())<a id="backups" href="${path}/backups">backups, copies and drills</a> ·@endif
       <a id="recover" href="${Links.recovery(cluster.getName(), "")}">recover or roll back</a></p>
-    @if(!cluster.getActiveRollout().isEmpty())
+    @if(!idle)
       <p class="card edge ${tone(cluster.getActiveRolloutState())}">Rollout <a id="active" href="${Links.rollout(cluster.getActiveRollout())}">${cluster.getActiveRollout()}</a> is ${cluster.getActiveRolloutState()}.</p>
     @endif
   </div>
-  @if(cluster.getActiveRollout().isEmpty())
-    !{List<String> unfetched = source.getAvailableList().stream().filter(version -> !releases.contains(version)).toList();}
-    <section id="available" class="card">
-      <h2>Available releases</h2>
-      @if(!source.getProblem().isEmpty())
-        <p class="lines">${sentence(readable(source.getProblem()))}</p>
-      @endif
-      <p>${source.hasCheckedAt() ? (source.getAvailableCount() == 0 ? sentence(source.getState()) : "Newer: " + String.join(", ", source.getAvailableList()) + ".") + " Checked at " + time(source.getCheckedAt()) + "." : "The source has not been checked."}</p>
-      @if(!unfetched.isEmpty() && !offers.fetch())
-        <p>Other clusters share the catalogue of ${cluster.getRecipe()}, so an operator of all of them must fetch a release.</p>
-      @elseif(!unfetched.isEmpty())
-        <form method="post" action="${path}/fetch" data-command="rota upgrade ${cluster.getName()}">
-          <input type="hidden" name="csrf" value="${frame.csrf()}">
-          <div class="fields">
-            @template.part.option(option = PlanOption.TO, label = "Release", offered = Lists.reverse(unfetched), required = true, id = "fetched")
-          </div>
-          <code class="command">rota upgrade ${cluster.getName()} --to VERSION</code>
-          <p class="buttons"><button id="fetch" class="primary" disabled="${!frame.mayOperate()}">Fetch and plan</button>
-            <span class="faint">The download can take minutes. You then review the plan before you apply it.</span></p>
-        </form>
-      @endif
-      @template.part.actions(frame = frame, actions = List.of(new Action("Check for releases", "ask the product's source for newer releases", "rota releases check " + cluster.getName(), path + "/check", Action.Kind.DIRECT, "")))
-    </section>
-  @endif
-  <section class="card">
-    <h2>Plan an upgrade</h2>
-    @if(!cluster.getActiveRollout().isEmpty())
-      <p>Once ${cluster.getActiveRollout()} has ended, load this page again to plan the next upgrade.</p>
-    @elseif(releases.isEmpty())
-      <p>The catalogue has no other release of ${cluster.getRecipe()}. To add one:</p>
-      <code class="command">rota releases add ${cluster.getRecipe()} VERSION --file FILE</code>
-    @else
-      <form method="post" action="${path}/plan" data-command="rota plan ${cluster.getName()}">
+  !{List<String> unfetched = source.getAvailableList().stream().filter(version -> !releases.contains(version)).toList();}
+  <section id="available" class="card" data-live>
+    <h2>Available releases</h2>
+    @if(!source.getProblem().isEmpty())
+      <p class="lines">${sentence(readable(source.getProblem()))}</p>
+    @endif
+    <p>${source.hasCheckedAt() ? (source.getAvailableCount() == 0 ? sentence(source.getState()) : "Newer: " + String.join(", ", source.getAvailableList()) + ".") + " Checked at " + time(source.getCheckedAt()) + "." : "The source has not been checked."}</p>
+    @if(!unfetched.isEmpty() && !offers.fetch())
+      <p>Other clusters share the catalogue of ${cluster.getRecipe()}, so an operator of all of them must fetch a release.</p>
+    @elseif(!unfetched.isEmpty())
+      <form method="post" action="${path}/fetch" data-command="rota upgrade ${cluster.getName()}">
         <input type="hidden" name="csrf" value="${frame.csrf()}">
         <div class="fields">
-          @template.part.option(option = PlanOption.TO, label = "Release", hint = "Choose", offered = Lists.reverse(releases), required = true)
-          @template.part.option(option = PlanOption.MODE, label = "Mode", hint = "From the evidence")
-          @template.part.option(option = PlanOption.ON_FAILURE, label = "On failure")
-          @template.part.option(option = PlanOption.IN_WINDOW, label = "Window", hint = "Default", offered = Lists.transform(windows, Window::getName))
+          @template.part.option(option = PlanOption.TO, label = "Release", offered = Lists.reverse(unfetched), required = true, id = "fetched")
         </div>
-        <details>
-          <summary>More options</summary>
-          <div class="fields">
-            @template.part.option(option = PlanOption.CANARY, label = "Canaries", maxCount = 50)
-            @template.part.option(option = PlanOption.MAX_UNAVAILABLE, label = "Nodes at a time", maxCount = 1000)
-            @template.part.option(option = PlanOption.STABLE, label = "Healthy for", hint = "Default, or such as 30s")
-            @template.part.option(option = PlanOption.AGAIN, label = "Reason to try a rolled-back release", maxLength = 500)
-            @template.part.option(option = PlanOption.PAUSE_AFTER, label = "Pause after the canaries")
-            @template.part.option(option = PlanOption.ALLOW_DOWNGRADE, label = "Allow a downgrade")
-          </div>
-        </details>
-        <code class="command">rota plan ${cluster.getName()} --to VERSION</code>
-        <p class="buttons"><button id="create-plan" class="primary" disabled="${!frame.mayOperate()}">Create plan</button>
-          <span class="faint">${frame.mayOperate() ? "A plan changes nothing until you apply it." : "A viewer cannot change anything."}</span></p>
+        <code class="command">rota upgrade ${cluster.getName()} --to VERSION</code>
+        <p class="buttons"><button id="fetch" class="primary" disabled="${!obstacle.isEmpty()}">Fetch and plan</button>
+          <span class="faint">The download can take minutes. You then review the plan before you apply it.</span></p>
       </form>
     @endif
+    @template.part.actions(frame = frame, actions = List.of(new Action("Check for releases", "ask the product's source for newer releases", "rota releases check " + cluster.getName(), path + "/check", Action.Kind.DIRECT, "")))
+  </section>
+  <section class="card">
+    <h2>Plan an upgrade</h2>
+    <div id="catalogue" data-live>
+      @if(releases.isEmpty())
+        <p>The catalogue has no other release of ${cluster.getRecipe()}. To add one:</p>
+        <code class="command">rota releases add ${cluster.getRecipe()} VERSION --file FILE</code>
+      @endif
+    </div>
+    <form method="post" action="${path}/plan" data-command="rota plan ${cluster.getName()}">
+      <input type="hidden" name="csrf" value="${frame.csrf()}">
+      <div class="fields">
+        <div id="targets" data-live>@template.part.option(option = PlanOption.TO, label = "Release", hint = "Choose", offered = Lists.reverse(releases), required = true)</div>
+        @template.part.option(option = PlanOption.MODE, label = "Mode", hint = "From the evidence")
+        @template.part.option(option = PlanOption.ON_FAILURE, label = "On failure")
+        @template.part.option(option = PlanOption.IN_WINDOW, label = "Window", hint = "Default", offered = Lists.transform(windows, Window::getName))
+      </div>
+      <details>
+        <summary>More options</summary>
+        <div class="fields">
+          @template.part.option(option = PlanOption.CANARY, label = "Canaries", maxCount = 50)
+          @template.part.option(option = PlanOption.MAX_UNAVAILABLE, label = "Nodes at a time", maxCount = 1000)
+          @template.part.option(option = PlanOption.STABLE, label = "Healthy for", hint = "Default, or such as 30s")
+          @template.part.option(option = PlanOption.AGAIN, label = "Reason to try a rolled-back release", maxLength = 500)
+          @template.part.option(option = PlanOption.PAUSE_AFTER, label = "Pause after the canaries")
+          @template.part.option(option = PlanOption.ALLOW_DOWNGRADE, label = "Allow a downgrade")
+        </div>
+      </details>
+      <code class="command">rota plan ${cluster.getName()} --to VERSION</code>
+      <p id="plan-buttons" class="buttons" data-live><button id="create-plan" class="primary" disabled="${!obstacle.isEmpty() || releases.isEmpty()}">Create plan</button>
+        <span class="faint">${obstacle.isEmpty() ? "A plan changes nothing until you apply it." : obstacle}</span></p>
+    </form>
   </section>
   <div id="restart" data-live>
-    @if(cluster.getActiveRollout().isEmpty() && cluster.getNodes() > 0)
+    @if(idle && cluster.getNodes() > 0)
       <section class="card">
-        @template.part.actions(frame = frame, actions = List.of(new Action("Plan a restart", "restart the nodes without changing their release", "rota restart " + cluster.getName(), path + "/restart", Action.Kind.DIRECT, ""),
-            new Action("Plan a reconfiguration", "activate the files that were edited on the nodes", "rota reconfigure " + cluster.getName(), path + "/reconfigure", Action.Kind.DIRECT, "")))
+        @template.part.actions(frame = frame, actions = List.of(new Action("Plan a restart", "restart the nodes without changing their release", "rota restart " + cluster.getName(), path + "/restart", Action.Kind.DIRECT, "")))
+        @if(offers.reconfigure())
+          @template.part.actions(frame = frame, actions = List.of(new Action("Plan a reconfiguration", "activate the files that were edited on the nodes", "rota reconfigure " + cluster.getName(), path + "/reconfigure", Action.Kind.DIRECT, "")))
+        @endif
         @if(offers.backup())
           @template.part.actions(frame = frame, actions = List.of(new Action("Plan a backup", "take the recipe's backup on every node", "rota backup " + cluster.getName(), path + "/backup", Action.Kind.DIRECT, "")))
         @endif
       </section>
     @endif
   </div>
-  @if(offers.reload() && cluster.getActiveRollout().isEmpty())
+  @if(offers.reload())
     <form class="card" method="post" action="${path}/reload" data-command="rota reload ${cluster.getName()}">
       <h2>Reload modules without a restart</h2>
       <input type="hidden" name="csrf" value="${frame.csrf()}">
       <div class="fields">
         @template.part.option(option = PlanOption.MODULES, label = "Modules, separated by commas", hint = "All that have changed")
-        @template.part.option(option = PlanOption.FROM, label = "New files", hint = "Those on the nodes", offered = Lists.reverse(releases))
+        <div id="sources" data-live>@template.part.option(option = PlanOption.FROM, label = "New files", hint = "Those on the nodes", offered = Lists.reverse(releases))</div>
       </div>
       <code class="command">rota reload ${cluster.getName()}</code>
-      <p class="buttons"><button id="plan-reload" disabled="${!frame.mayOperate()}">Plan a reload</button></p>
+      <p id="reload-buttons" class="buttons" data-live><button id="plan-reload" disabled="${!obstacle.isEmpty()}">Plan a reload</button> <span class="faint">${obstacle}</span></p>
     </form>
   @endif
   <div id="plans" data-live>

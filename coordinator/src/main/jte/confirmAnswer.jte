@@ -1,6 +1,7 @@
 @import dev.rota.coordinator.web.view.Action
 @import dev.rota.coordinator.web.view.Frame
 @import dev.rota.coordinator.web.view.Links
+@import dev.rota.summary.RolloutFacts
 @import dev.rota.wire.operator.v1.Rollout
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Frame frame
@@ -9,7 +10,7 @@
 @param boolean needsReason
 @template.part.layout(frame = frame, title = action.label() + "?", content = @`
   <h1>${action.label()}?</h1>
-  <p class="subtitle">${rollout.getId()}: ${change(rollout.getOperation(), rollout.getFrom(), rollout.getTo())}, ${rollout.getState()}</p>
+  <p class="subtitle">${rollout.getId()}: ${arrows(RolloutFacts.title(rollout))}, ${rollout.getState()}</p>
   <section class="card edge bad">
     <h2>${sentence(action.effect())}</h2>
     @if(rollout.hasHold())

@@ -3,10 +3,11 @@
 @import dev.rota.coordinator.web.view.Links
 @import dev.rota.coordinator.web.view.PlanActions
 @import dev.rota.coordinator.web.view.PlanDecision
-@import dev.rota.coordinator.web.view.PlanFacts
+@import dev.rota.summary.PlanDetails
 @import dev.rota.summary.PlanSummary
 @import dev.rota.wire.operator.v1.Explanation
 @import dev.rota.wire.operator.v1.Plan
+@import java.util.List
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Frame frame
 @param Plan plan
@@ -16,7 +17,7 @@
 @param boolean notesChanged
 @template.part.layout(frame = frame, title = "Plan for " + plan.getCluster(), refreshMs = 3000, content = @`
   <h1>Plan for <a href="${Links.cluster(plan.getCluster())}">${plan.getCluster()}</a> @template.part.badge(state = plan.getMode())</h1>
-  <p class="subtitle">${plan.getProduct()}, ${PlanSummary.change(plan).replace("->", "→")} · <code>${shortId(plan.getId())}</code> by ${plan.getCreatedBy()}, ${time(plan.getCreatedAt())}</p>
+  <p class="subtitle">${plan.getProduct()}, ${arrows(PlanSummary.change(plan))} · <code>${shortId(plan.getId())}</code> by ${plan.getCreatedBy()}, ${time(plan.getCreatedAt())}</p>
   <section id="summary" class="card" data-live>
     @template.part.planFacts(plan = plan)
   </section>
@@ -87,19 +88,6 @@
       @endif
     </section>
   @endif
-  @if(plan.getOversight().getMetricGatesCount() > 0)
-    <section class="card">
-      <h2>Metric gates</h2>
-      <p class="faint">Evaluated by ${plan.getOversight().getPrometheus()}</p>
-      @for(var gate : plan.getOversight().getMetricGatesList())
-        <p>${PlanSummary.metricGate(plan, gate)}</p>
-        <pre>${gate.getQuery().strip()}</pre>
-      @endfor
-      @if(plan.getOversight().getMetricGatesList().stream().anyMatch(gate -> gate.getHasBaseline()))
-        <p class="faint">The baseline is the same query over the nodes that were not changed yet. Once none is left, it is the value at the start of the rollout.</p>
-      @endif
-    </section>
-  @endif
   @if(plan.getManualCount() + plan.getSqlCount() > 0)
     <section class="card">
       <h2>Manual steps and SQL</h2>
@@ -124,33 +112,17 @@
       @endfor
     </section>
   @endif
-  <section class="card">
-    <h2>Steps</h2>
-    <details open="${plan.getBatchesCount() <= 15}">
-      <summary>${plan.getBatchesCount()} in order</summary>
-      <ol class="steps">
-        @for(int i = 0; i < plan.getBatchesCount(); i++)
-          <li>@if(plan.getPausesBeforeList().contains(i))<span class="badge warn">pauses first</span> @endif${plan.getBatches(i).getTitle()} <span class="faint">${PlanDecision.work(plan.getBatches(i))}</span></li>
-        @endfor
-      </ol>
-    </details>
-  </section>
   <section id="details" class="card">
     <h2>Details</h2>
-    <dl class="facts">
-      @template.part.facts(all = PlanFacts.details(plan))
-    </dl>
-    <details>
-      <summary>Time-outs and limits</summary>
-      <table class="stack">
-        <thead><tr><th>Limit</th><th>Value</th><th>Source</th><th>When exceeded</th></tr></thead>
-        <tbody>
-        @for(var limit : plan.getLimitsList())
-          <tr><th scope="row">${limit.getName()}</th><td data-label="Value">${limit.getValue()}</td><td data-label="Source">${limit.getSource()}</td><td data-label="Then">${limit.getThen()}</td></tr>
-        @endfor
-        </tbody>
-      </table>
-    </details>
+    @template.part.sections(all = List.of(PlanDetails.metricGates(plan, true)))
+    @for(int i = 0; i < plan.getHopsCount(); i++)
+      @template.part.sections(all = List.of(PlanDetails.procedure(plan, i)))
+      @template.part.sections(all = PlanDetails.work(plan, plan.getHops(i)), maxRows = 100)
+    @endfor
+    @for(var work : plan.getBinding().getForecastList())
+      <p>${work.getTitle()}, if applied now: ${time(work.getFrom())} to ${time(work.getTo())}</p>
+    @endfor
+    @template.part.sections(all = PlanDetails.basis(plan))
     <code class="command">rota plan show ${shortId(plan.getId())} --explain</code>
   </section>
 `)

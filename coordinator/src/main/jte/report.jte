@@ -1,5 +1,7 @@
 @import dev.rota.coordinator.web.view.Timeline
+@import dev.rota.summary.PlanDetails
 @import dev.rota.summary.PlanSummary
+@import dev.rota.summary.RolloutFacts
 @import dev.rota.wire.operator.v1.Plan
 @import dev.rota.wire.operator.v1.Rollout
 @import java.time.Instant
@@ -21,8 +23,8 @@
 </head>
 <body>
 <main>
-  <h1>Rollout ${rollout.getId()} @template.part.badge(state = rollout.getState())</h1>
-  <p class="subtitle">${rollout.getCluster()} · ${rollout.getProduct()} ${change(rollout.getOperation(), rollout.getFrom(), rollout.getTo())}, ${rollout.getMode()}</p>
+  <h1>Rollout ${rollout.getId()} @template.part.badge(state = RolloutFacts.state(rollout))</h1>
+  <p class="subtitle">${rollout.getCluster()} · ${rollout.getProduct()} ${arrows(RolloutFacts.title(rollout))}, ${rollout.getMode()}</p>
   @if(!rollout.hasEndedAt())
     <section class="card edge warn">
       <h2>The rollout had not ended when this report was written</h2>
@@ -37,15 +39,15 @@
       @template.part.fact(name = "Started", value = time(rollout.getStartedAt()) + " by " + rollout.getStartedBy())
       @template.part.fact(name = "Ended", value = rollout.hasEndedAt() ? time(rollout.getEndedAt()) : "")
       @template.part.fact(name = "Duration", value = took(rollout, now) + (rollout.getHeldMs() == 0 ? "" : ", of which " + elapsed(rollout.getHeldMs()) + " waiting for an operator or the calendar"))
-      @template.part.fact(name = "Steps", value = rollout.getStepsDone() + " of " + rollout.getStepsTotal() + " on " + count(rollout.getNodesCount(), "node") + (rollout.hasRollback() ? ", before the rollback" : ""))
-      @template.part.rolloutFacts(rollout = rollout)
+      @template.part.fact(name = "Steps", value = rollout.getStepsDone() + " of " + rollout.getStepsTotal() + " on " + count(rollout.getNodesCount(), "node") + (RolloutFacts.rollsBack(rollout) ? ", before the rollback" : ""))
       @template.part.fact(name = "Mode", value = rollout.getMode() + ": " + rollout.getReason().getSentence() + " [" + rollout.getReason().getCode() + "]")
       @template.part.fact(name = "Cited", value = rollout.getReason().hasCited() ? PlanSummary.quote(rollout.getReason().getCited()) : "")
       @template.part.fact(name = "Plan", value = plan.getId() + ", by " + plan.getCreatedBy())
       @template.part.fact(name = "Artifact SHA-256", value = plan.getArtifactSha256())
     </dl>
+    @template.part.rolloutFacts(rollout = rollout)
+    @template.part.sections(all = List.of(PlanDetails.metricGates(plan, false)))
   </section>
-  @template.part.metrics(rollout = rollout, plan = plan)
   <section class="card">
     <h2>Timeline</h2>
     @for(var timeline : timelines)

@@ -6,6 +6,7 @@
 @import dev.rota.coordinator.web.view.Slice
 @import dev.rota.coordinator.web.view.Timeline
 @import dev.rota.summary.Durations
+@import dev.rota.summary.RolloutFacts
 @import dev.rota.wire.operator.v1.Explanation
 @import dev.rota.wire.operator.v1.NodeProgress
 @import dev.rota.wire.operator.v1.Rollout
@@ -22,13 +23,15 @@
 @param String node
 @param LogTail log
 !{String path = Links.rollout(rollout.getId());}
+!{String state = RolloutFacts.state(rollout);}
+!{boolean rollsBack = RolloutFacts.rollsBack(rollout);}
 !{boolean waits = rollout.hasHold() || !rollout.getState().equals("running");}
 <%-- Below a tall timeline, Pause and Abort would be off the screen. --%>
 !{boolean tall = all.size() > 8;}
-@template.part.layout(frame = frame, title = rollout.getId() + " " + rollout.getState(), refreshMs = rollout.hasEndedAt() ? 10000 : 1000, content = @`
-  <h1 id="heading" data-live>${rollout.getId()} <span id="state" class="badge ${tone(rollout.getState())}">${rollout.getState()}</span></h1>
+@template.part.layout(frame = frame, title = rollout.getId() + " " + state, refreshMs = rollout.hasEndedAt() ? 10000 : 1000, content = @`
+  <h1 id="heading" data-live>${rollout.getId()} <span id="state" class="badge ${tone(state)}">${state}</span></h1>
   <p class="subtitle"><a href="${Links.cluster(rollout.getCluster())}">${rollout.getCluster()}</a> ·
-    ${rollout.getProduct()} ${change(rollout.getOperation(), rollout.getFrom(), rollout.getTo())}, ${rollout.getMode()} ·
+    ${rollout.getProduct()} ${arrows(RolloutFacts.title(rollout))}, ${rollout.getMode()} ·
     started by ${rollout.getStartedBy()}, ${time(rollout.getStartedAt())} ·
     @if(context.planKept())<a href="${Links.plan(rollout.getPlanId())}">plan</a> ·@endif
     <a href="${path}/report">report</a>@if(!rollout.getOperation().equals("self-upgrade")) ·
@@ -53,7 +56,7 @@
       </section>
     @endfor
     @if(waits && (!actions.isEmpty() || !rollout.getState().equals("succeeded")))
-      <section class="card edge ${tone(rollout.getState())}">
+      <section class="card edge ${tone(state)}">
         @if(rollout.hasHold())
           <h2>${readable(plain(rollout.getHold().getSentence()))}</h2>
           <p><code>${rollout.getHold().getCode()}</code> since ${time(rollout.getHold().getSince())}</p>
@@ -73,7 +76,7 @@
   <section class="card">
     <div id="progress" data-live>
       <dl class="figures">
-        @if(!rollout.hasRollback())
+        @if(!rollsBack)
           <div><dt>Steps</dt><dd>${rollout.getStepsDone()} of ${rollout.getStepsTotal()}</dd></div>
         @endif
         <div><dt>${rollout.hasEndedAt() ? "Took" : "Elapsed"}</dt><dd>${took(rollout, frame.now())}</dd></div>
@@ -81,15 +84,15 @@
           <div><dt>${waits ? "Work left" : "Time left"}</dt><dd>${context.timeLeft().map(left -> Durations.about(Math.max(1, left.toMillis()))).orElse("unknown")}</dd></div>
         @endif
         !{long done = all.stream().filter(n -> n.getState().equals("done")).count();}
-        @if(done > 0 || !rollout.hasRollback())
-          <div><dt>Nodes done</dt><dd>${done} of ${all.size()}</dd></div>
+        @if(done > 0 || !rollsBack)
+          <div><dt>Nodes done</dt><dd>${done} of ${all.stream().filter(n -> !n.getState().equals("left out")).count()}</dd></div>
         @endif
-        @if(rollout.hasRollback())
+        @if(rollsBack)
           <div><dt>Nodes rolled back</dt><dd>${all.stream().filter(n -> n.getState().equals("rolled back")).count()} of ${all.size()}</dd></div>
         @endif
         <div><dt>Out of service</dt><dd>${all.stream().filter(NodeProgress::getOutOfService).count()}</dd></div>
       </dl>
-      @if(!rollout.hasRollback())
+      @if(!rollsBack)
         <progress aria-label="Steps done" value="${rollout.getStepsDone()}" max="${rollout.getStepsTotal()}"></progress>
       @endif
       @if(!waits)
@@ -99,7 +102,7 @@
     @if(nodes.pages() > 1)
       <div id="map" class="map" aria-hidden="true" data-live>
         @for(var n : all)
-          <a class="${tone(n.getState())}" tabindex="-1" title="${n.getNode()}: ${n.getState()}" href="${Links.with(path, "node", n.getNode())}"></a>
+          <a class="${tone(RolloutFacts.state(rollout, n))}" tabindex="-1" title="${n.getNode()}: ${RolloutFacts.state(rollout, n)}" href="${Links.with(path, "node", n.getNode())}"></a>
         @endfor
       </div>
       <form class="filter" method="get" action="${path}">
@@ -114,17 +117,14 @@
     <div id="pages" data-live>
       @template.part.pager(slice = nodes, path = path)
     </div>
-    <dl id="facts" class="facts" data-live>
+    <div id="facts" data-live>
       @template.part.rolloutFacts(rollout = rollout)
-    </dl>
+    </div>
   </section>
   <div id="undo" data-live>
     @if(rollout.getRollbackPlannable())
-      @template.part.rollback(frame = frame, cluster = rollout.getCluster(), rollout = rollout.getId(), loses = rollout.getReversibility().equals("with-restore"))
+      @template.part.rollback(frame = frame, cluster = rollout.getCluster(), rollout = rollout.getId(), reload = rollout.getReloadsCount() > 0, loses = rollout.getReversibility().equals("with-restore"))
     @endif
-  </div>
-  <div id="metrics" data-live>
-    @template.part.metrics(rollout = rollout, plan = context.plan())
   </div>
   <div id="controls" data-live>
     @if(!waits && !tall)

@@ -1,24 +1,26 @@
-@import dev.rota.coordinator.web.view.PlanFacts
-@import dev.rota.summary.PlanSummary
+@import dev.rota.summary.*
 @import dev.rota.wire.operator.v1.Plan
+@import java.util.List
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Plan plan
-<dl class="facts">
-  @template.part.facts(all = PlanFacts.summary(plan))
-  @template.part.fact(name = "Approval", value = PlanSummary.rejection(plan).orElse(PlanSummary.needsApproval(plan) ? "required from an operator other than " + plan.getCreatedBy() : ""))
-  @for(var approver : plan.getApproval().getApproversList())
-    @template.part.fact(name = "Approved by", value = approver.getName() + " at " + time(approver.getAt()) + (approver.getRevoked() ? " (revoked since)" : ""))
-  @endfor
-</dl>
+@template.part.sections(all = List.of(PlanFacts.scope(plan, false), PlanFacts.consequences(plan), PlanFacts.approval(plan, at -> time(at))))
+@if(plan.hasBinding())
+  !{var binding = plan.getBinding();}
+  <dl class="facts">
+    @template.part.fact(name = "Window", value = PlanSummary.window(binding))
+    @template.part.fact(name = "Time needed", value = binding.getNeedsMs() == 0 ? "" : elapsed(binding.getNeedsMs()) + " for the longest turn and its rollback")
+    @template.part.fact(name = "First turn", value = binding.getForecastList().stream().filter(work -> work.getOpening() > 0).findFirst().map(work -> time(work.getFrom()) + ", if applied now").orElse(""))
+    @template.part.fact(name = "Never fits", value = readable(binding.getAlarm()))
+  </dl>
+@endif
+@template.part.sections(all = PlanChanges.of(plan, true), maxRows = 500)
 !{var warnings = PlanSummary.warnings(plan);}
-@if(!warnings.isEmpty() || plan.getOversight().getAlreadyBrokenCount() > 0)
+@if(!warnings.isEmpty())
   <h3>Warnings</h3>
   <ul class="warnings">
     @for(var warning : warnings)
       <li>${warning}</li>
     @endfor
-    @for(var broken : plan.getOversight().getAlreadyBrokenList())
-      <li>already broken: ${broken.getSentence()}</li>
-    @endfor
   </ul>
 @endif
+@template.part.sections(all = List.of(RolloutFacts.alreadyBroken(plan.getOversight().getAlreadyBrokenList()), PlanDetails.settings(plan)))

@@ -1,5 +1,6 @@
 @import dev.rota.coordinator.web.view.Links
 @import dev.rota.coordinator.web.view.Timeline
+@import dev.rota.summary.RolloutFacts
 @import dev.rota.wire.operator.v1.Rollout
 @import static dev.rota.coordinator.web.view.Formats.*
 @param Rollout rollout
@@ -11,7 +12,7 @@
     <div class="row" data-node="${node.getNode()}">
       <span class="name">@if(links)<a id="node-${node.getNode()}" href="${Links.node(rollout.getId(), node.getNode())}">${node.getNode()}</a>@else${node.getNode()}@endif</span>
       @template.part.track(bars = timeline.bars(node), label = "Steps of " + node.getNode())
-      <span class="state">@template.part.badge(state = rollout.hasEndedAt() && node.getState().equals("waiting") ? "not reached" : node.getState())@if(node.getOutOfService())<span class="badge warn" title="out of service">out</span>@endif</span>
+      <span class="state">@template.part.badge(state = RolloutFacts.state(rollout, node))@if(node.getOutOfService())<span class="badge warn" title="out of service">out</span>@endif</span>
     </div>
   @endfor
   @if(rollout.hasProbe())

@@ -43,7 +43,7 @@ class RestoreIT {
             Outcome dry = scene.rota().rota("nodes", "restore", "n2", "--dry-run");
             assertThat(dry.output())
                     .contains(
-                            "restore backup shop-1.1 of n2",
+                            "restore of backup shop-1.1 of n2",
                             "the version stays 1.0",
                             "all nodes are restored from the backup of n2");
 

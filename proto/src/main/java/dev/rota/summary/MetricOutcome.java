@@ -42,4 +42,9 @@ public record MetricOutcome(String node, String gate, boolean passed, String ski
     public String result() {
         return passed ? "passed" : "failed" + (skippedBy.isEmpty() ? "" : ", skipped by " + skippedBy);
     }
+
+    Section.Emphasis emphasis() {
+        Section.Emphasis ofFailure = skippedBy.isEmpty() ? Section.Emphasis.BAD : Section.Emphasis.WARN;
+        return passed ? Section.Emphasis.PLAIN : ofFailure;
+    }
 }

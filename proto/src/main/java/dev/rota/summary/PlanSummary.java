@@ -4,6 +4,7 @@ import dev.rota.contract.protocol.OperationKind;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.recipe.ComposeProducts;
 import dev.rota.wire.operator.v1.Batch;
+import dev.rota.wire.operator.v1.Binding;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.DroppedFix;
 import dev.rota.wire.operator.v1.FailurePolicy;
@@ -13,6 +14,7 @@ import dev.rota.wire.operator.v1.MetricGate;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PlannedGroup;
 import dev.rota.wire.operator.v1.PlannedNeighbour;
+import dev.rota.wire.operator.v1.Probe;
 import dev.rota.wire.operator.v1.Undo;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,35 +42,22 @@ public final class PlanSummary {
 
     /** What the plan changes. */
     public static String change(Plan plan) {
-        if (plan.getRejoinsCount() > 0) {
-            return "join " + String.join(", ", plan.getRejoinsList())
-                    + " to the other nodes, with their data and version " + plan.getTo();
-        }
-        if (!plan.getRestores().isEmpty()) {
-            return "restore backup " + plan.getRestores() + "; the version stays " + plan.getFrom();
-        }
-        if (drills(plan)) {
-            return "none; the newest backup is restored in a sandbox";
-        }
-        if (plan.getOperation().equals("finalize")) {
-            return "finalize the upgrade from " + plan.getFrom() + " to " + plan.getTo();
-        }
-        String reverted = plan.getRollbackOf().isEmpty() ? "" : "roll back " + plan.getRollbackOf();
-        if (OperationKind.of(plan.getOperation())
-                .filter(OperationKind::keepsReleaseAndData)
-                .isPresent()) {
-            return plan.getOperation() + (reverted.isEmpty() ? "" : " to " + reverted) + "; the version stays "
-                    + plan.getFrom();
+        if (keepsReleaseAndData(plan.getOperation()) || plan.getOperation().equals(OperationKind.RESTORE.label())) {
+            // An older coordinator sends no description.
+            String undo = plan.getRollbackOf().isEmpty() ? "" : " to roll back " + plan.getRollbackOf();
+            String what = plan.getDescription().isEmpty() ? plan.getOperation() + undo : plan.getDescription();
+            return what + (plan.getRejoinsCount() > 0 ? "; with the other nodes' data and version " : "; the version stays ")
+                    + plan.getTo();
         }
         String path = String.join(
                 " -> ", plan.getPathList().isEmpty() ? List.of(plan.getFrom(), plan.getTo()) : plan.getPathList());
-        return reverted.isEmpty() ? path : reverted + ": " + path;
+        return plan.getRollbackOf().isEmpty() ? path : "roll back " + plan.getRollbackOf() + ": " + path;
     }
 
-    private static boolean drills(Plan plan) {
-        return plan.getBatchesList().stream()
-                .flatMap(batch -> batch.getLanesList().stream())
-                .anyMatch(lane -> lane.getPhasesList().contains(Phase.DRILL.label()));
+    static boolean keepsReleaseAndData(String operation) {
+        return OperationKind.of(operation)
+                .filter(OperationKind::keepsReleaseAndData)
+                .isPresent();
     }
 
     /** One line for each distinct change of an image, with short digests. */
@@ -88,7 +77,7 @@ public final class PlanSummary {
     }
 
     /** The expected duration. */
-    public static String duration(Plan plan) {
+    static String duration(Plan plan) {
         if (plan.getEstimateMs() == 0) {
             return "unknown: not every phase has an estimate yet";
         }
@@ -260,7 +249,7 @@ public final class PlanSummary {
     }
 
     /** What the plan's soft mode rests on; empty if it has no soft upgrade. */
-    public static String evidence(Plan plan) {
+    static String evidence(Plan plan) {
         return weakest(plan, Hop::getSoftEvidence)
                 .map(source -> "soft mode is "
                         + switch (source) {
@@ -296,7 +285,7 @@ public final class PlanSummary {
     }
 
     /** Which census queries are compared; empty if none is. */
-    public static String census(Plan plan) {
+    static String census(Plan plan) {
         List<String> queries = plan.getOversight().getCensusList();
         return queries.isEmpty() || onlyBacksUp(plan)
                 ? ""
@@ -310,7 +299,7 @@ public final class PlanSummary {
     }
 
     /** A metric gate's limits, and when it is evaluated. */
-    public static String metricGate(Plan plan, MetricGate gate) {
+    static String metricGate(Plan plan, MetricGate gate) {
         return gate.getName() + ": " + gate.getLimits() + "; evaluated " + Durations.setting(gate.getObserveMs())
                 + " after " + occasion(plan, gate);
     }
@@ -342,11 +331,28 @@ public final class PlanSummary {
     }
 
     /** The operator's commands in each turn, such as {@code while-stopped: compact}; empty if there are none. */
-    public static String turnCommands(Plan plan) {
+    static String turnCommands(Plan plan) {
         return plan.getTurnCommandsMap().entrySet().stream()
                 .sorted(Comparator.comparing(command ->
                         Phase.of(command.getKey()).map(Phase::ordinal).orElse(Integer.MAX_VALUE)))
                 .map(command -> command.getKey() + ": " + command.getValue())
                 .collect(Collectors.joining(", "));
+    }
+
+    /** The window, and what happens when it closes. */
+    public static String window(Binding binding) {
+        String then = switch (binding.getAtClose()) {
+            case "rollback" -> "the node is rolled back and the rollout ends";
+            case "hold" -> "the rollout is held";
+            default -> "that turn is finished";
+        };
+        String name = binding.getWindow().isEmpty() ? "any matching window" : binding.getWindow();
+        return name + "; if it closes during a turn, " + then;
+    }
+
+    /** What is probed, and how often. */
+    static String probe(Probe p) {
+        return p.getWhat() + ", every " + Durations.setting(p.getEveryMs()) + ", time-out "
+                + Durations.setting(p.getTimeoutMs());
     }
 }

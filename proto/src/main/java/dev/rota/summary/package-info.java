@@ -1,4 +1,4 @@
-/** The statements about plans and rehearsals that the command line and the console both show. */
+/** The statements about plans, rollouts, backups and rehearsals that the command line and the console both show. */
 @NullMarked
 package dev.rota.summary;
 

@@ -281,7 +281,7 @@ public final class CoordinatorApp implements AutoCloseable {
                 new RehearsalService(gate, state, c.rehearsals()),
                 sources,
                 audit.service(gate),
-                new ConsoleQueries(gate, state, c.config(), peers.catalogue(), c.clock()),
+                new ConsoleQueries(gate, state, c.config(), peers.catalogue(), c.admission(), c.clock()),
                 new SessionService(gate, state, c.proposer(), c.members(), c.clock()),
                 provider,
                 audit.trail(),

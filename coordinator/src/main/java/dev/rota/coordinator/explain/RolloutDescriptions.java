@@ -5,9 +5,11 @@ import dev.rota.contract.text.Text;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.calendar.Freeze;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.PlannedHop;
 import dev.rota.coordinator.domain.plan.Reconfiguration;
+import dev.rota.coordinator.domain.plan.Reload;
 import dev.rota.coordinator.history.RolloutNotices;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.RolloutState;
@@ -29,26 +31,51 @@ import java.util.stream.Stream;
 public final class RolloutDescriptions {
     private RolloutDescriptions() {}
 
-    /** What a plan does, as the subject of a sentence. */
-    public static String does(Plan p) {
+    /** What a plan does, in the words of its operation. Lists, pages and notifications all use this. */
+    public static String title(Plan p) {
         return switch (p.operation().kind()) {
-            case FINALIZE -> "the finalization of " + p.to() + " on " + p.cluster();
-            case REPAIR -> "the repair of " + p.cluster();
-            case RELOAD ->
-                p.rollbackOf().map(id -> "the undo of " + id + " in ").orElse("the module reload of ") + p.cluster();
-            case PATCH -> "the operating system update of " + p.cluster();
+            case UPGRADE, ROLLBACK, SELF_UPGRADE -> p.operation().label() + " " + p.from() + " -> " + p.to();
+            case FINALIZE -> "finalization of " + p.to();
+            case REPAIR, RESTART -> p.operation().label();
+            case PATCH -> "operating system update";
+            case BACKUP -> p.options().verify() ? "drill of the backup" : "backup";
+            case RELOAD -> reload(p.reload().orElseThrow());
             case RECONFIGURE ->
-                (p.returnsToLastGood() ? "the return to the last good configuration of " : "the reconfiguration of ")
-                        + p.cluster();
-            case BACKUP -> (p.options().verify() ? "the drill of the backup of " : "the backup of ") + p.cluster();
-            case RESTART -> "the restart of " + p.cluster();
+                p.rollbackOf()
+                        .map(id -> "undo of the reconfiguration " + id)
+                        .orElse(p.returnsToLastGood() ? "return to the last good configuration" : "reconfiguration");
             case RESTORE ->
                 p.rejoins()
-                        ? "the rejoining of " + NameLists.text(p.hops().get(0).detached()) + " in " + p.cluster()
-                        : "the restore of a backup in " + p.cluster();
-            case ROLLBACK -> "the rollback of " + p.cluster() + " to " + p.to();
+                        ? "rejoining of " + NameLists.text(p.hops().get(0).detached())
+                        : "restore of backup " + restoredBackup(p);
+        };
+    }
+
+    /** The backup that a plan restores, as its hop and node; empty if it is not a restore. */
+    public static String restoredBackup(Plan p) {
+        return p.operation() instanceof Operation.Restore r && !p.rejoins() ? r.backup() + " of " + r.node() : "";
+    }
+
+    private static String reload(Reload reload) {
+        String modules = NameLists.text(reload.names());
+        String source = reload.artifact()
+                .map(file -> file.fileName().equals(Reload.UPLOAD)
+                        ? "upload " + Text.prefix(file.sha256(), 12)
+                        : file.fileName())
+                .orElse("the files on the nodes");
+        return reload.rollbackOf()
+                .map(id -> "undo of the reload " + id + " (" + modules + ")")
+                .orElse("reload of " + modules + " from " + source);
+    }
+
+    /** The same with its cluster, as the subject of a sentence. */
+    public static String does(Plan p) {
+        return switch (p.operation().kind()) {
+            case UPGRADE, ROLLBACK -> "the " + p.operation().label() + " of " + p.cluster() + " to " + p.to();
             case SELF_UPGRADE -> "the upgrade of Rota to " + p.to();
-            case UPGRADE -> "the upgrade of " + p.cluster() + " to " + p.to();
+            case FINALIZE -> "the " + title(p) + " on " + p.cluster();
+            case RELOAD, RESTORE -> "the " + title(p) + " in " + p.cluster();
+            case REPAIR, RESTART, PATCH, BACKUP, RECONFIGURE -> "the " + title(p) + " of " + p.cluster();
         };
     }
 
@@ -83,7 +110,9 @@ public final class RolloutDescriptions {
 
     /** Describes a node's completed turn. The previous state {@code was} supplies the hop's progress. */
     public static String done(RolloutState was, RolloutState r, String node) {
-        if (r.rollbacks().containsKey(node)) {
+        if (r.rollbacks().containsKey(node) && isBackup(r)) {
+            return node + " is serving again, without a backup";
+        } else if (r.rollbacks().containsKey(node)) {
             return node + " was rolled back and is serving with " + HoldAnswers.before(was, node);
         }
         Duration watch = CanaryWatch.ofSmokeGate(was, node);
@@ -111,6 +140,8 @@ public final class RolloutDescriptions {
         String what = does(r.plan());
         if (r.status() instanceof RolloutStatus.Aborted a) {
             return what + " was aborted by " + a.by() + "; " + out(r);
+        } else if (r.status() instanceof RolloutStatus.RolledBack && isBackup(r)) {
+            return failedBackup(r) + "; " + out(r);
         } else if (r.status() instanceof RolloutStatus.RolledBack b) {
             String back = r.rollbacks().keySet().stream()
                     .map(n -> n + " to " + HoldAnswers.before(r, n))
@@ -120,9 +151,18 @@ public final class RolloutDescriptions {
         return what + " succeeded" + (skips(r).isEmpty() ? "" : ", but without " + NameLists.text(skips(r)));
     }
 
+    /** The engine ends a failed backup or drill like a rollback, although there is nothing to roll back. */
+    public static boolean isBackup(RolloutState r) {
+        return r.plan().operation() instanceof Operation.Backup;
+    }
+
+    static String failedBackup(RolloutState r) {
+        return does(r.plan()) + " failed on " + NameLists.text(r.rollbacks().keySet());
+    }
+
     /** A sentence suffix for a rollout that has rolled its turns back. No smoke gate follows that, so that none can stop it halfway. */
     static String untested(RolloutState r) {
-        if (!r.plan().monitoringPolicy().runsSmokeTests()) {
+        if (isBackup(r) || !r.plan().monitoringPolicy().runsSmokeTests()) {
             return "";
         }
         if (TestsAfterUndo.passed(r)) {

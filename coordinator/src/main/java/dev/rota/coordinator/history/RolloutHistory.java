@@ -37,6 +37,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.state.StepRecord;
 import dev.rota.internal.CopyFacts;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -438,13 +439,12 @@ public final class RolloutHistory {
                 || state.plan().operation().keepsReleaseAndData()
                 || state.plan().operation() instanceof Operation.Restore) {
             Reversibility reversibility = fromHere(state, missed);
-            boolean reloaded = state.plan().reload().isPresent()
-                    && state.plan().rollbackOf().isEmpty()
-                    && !loaded(state).isEmpty();
-            return new Outlook(
-                    reversibility,
-                    sentence(state, missed),
-                    state.status().ended() && reloaded && reversibility == Reversibility.REVERSIBLE);
+            boolean reloaded = state.plan().rollbackOf().isEmpty() && !loaded(state).isEmpty();
+            boolean undoable = state.status().ended() && reloaded && reversibility == Reversibility.REVERSIBLE;
+            return new RollbackChain(all, state)
+                    .rolledBackBy()
+                    .map(undo -> new Outlook(reversibility, "done by rollout " + undo))
+                    .orElseGet(() -> new Outlook(reversibility, sentence(state, missed), undoable));
         }
         if (returned(state)) {
             return new Outlook(Reversibility.REVERSIBLE, NOT_NEEDED);
@@ -591,7 +591,7 @@ public final class RolloutHistory {
                                 .flatMap(d -> d.backups().values().stream())
                                 .map(RollbackSource.Backup::at)
                                 .min(Comparator.naturalOrder())
-                                .map(at -> " (the oldest is from " + at + "; see 'rota nodes backups')")
+                                .map(at -> " (the oldest is from " + Instant.ofEpochSecond(at.getEpochSecond()) + "; see 'rota nodes backups')")
                                 .orElse("")
                         + ": restoring them loses the data written since";
             case IRREVERSIBLE -> "not possible: " + verdict.why();

@@ -68,8 +68,7 @@ public final class NotificationRules {
                 NotificationKind.APPROVAL,
                 new TreeSet<>(Set.of(plan.cluster())),
                 plan.createdBy() + " made a plan for " + plan.cluster() + " that needs approval: "
-                        + plan.operation().label() + ", " + plan.from() + " -> " + plan.to() + ", "
-                        + plan.mode().label(),
+                        + RolloutDescriptions.title(plan) + ", " + plan.mode().label(),
                 "rota plan show " + plan.id().substring(0, 12));
     }
 

@@ -18,6 +18,7 @@ import dev.rota.wire.operator.v1.ExplainRequest;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.GetCalendarRequest;
 import dev.rota.wire.operator.v1.GetStatusRequest;
+import dev.rota.wire.operator.v1.ListBackupsRequest;
 import dev.rota.wire.operator.v1.ListNodesRequest;
 import dev.rota.wire.operator.v1.ListReleasesRequest;
 import dev.rota.wire.operator.v1.Node;
@@ -112,6 +113,14 @@ final class ClusterPages {
                         visit.read(queries::openPlans).stream()
                                 .filter(p -> p.cluster().equals(name))
                                 .toList()));
+    }
+
+    /** Asks the agents and the repository, so the page does not refresh itself. */
+    Reply backups(Visit visit) throws Refusal {
+        String cluster = visit.segment(1);
+        ListBackupsRequest q =
+                ListBackupsRequest.newBuilder().setSubject(cluster).build();
+        return visit.page("backups", Map.of("cluster", cluster, "backups", visit.read(api.backups()::list, q)));
     }
 
     Reply checkReleases(Visit visit) throws Refusal {

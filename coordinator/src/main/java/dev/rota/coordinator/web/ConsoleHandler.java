@@ -63,6 +63,7 @@ public final class ConsoleHandler extends Handler.Abstract {
         CalendarActions calendar = new CalendarActions(services);
         routes.put("GET /", clusters::overview);
         routes.put("GET /clusters/*", clusters::cluster);
+        routes.put("GET /clusters/*/backups", clusters::backups);
         routes.put("POST /clusters/*/plan", plans::create);
         routes.put("POST /clusters/*/restart", plans::createRestart);
         routes.put("POST /clusters/*/reconfigure", plans::createReconfiguration);

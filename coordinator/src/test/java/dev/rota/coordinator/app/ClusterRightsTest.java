@@ -162,7 +162,7 @@ final class ClusterRightsTest {
                                 published, shop.catalogue(), shop.catalogue()::notes, shop.operations(), Runnable::run),
                         Runnable::run),
                 new AuditService(gate, c.stateReader(), recorder),
-                new ConsoleQueries(gate, c.stateReader(), c.config(), shop.catalogue(), c.clock()),
+                new ConsoleQueries(gate, c.stateReader(), c.config(), shop.catalogue(), c.admission(), c.clock()),
                 new SessionService(gate, c.stateReader(), c.proposer(), c.members(), c.clock()),
                 new IdentityProvider(Optional.empty(), new ProxySettings(Map.of())),
                 new AuditTrail(recorder, c.stateReader()),

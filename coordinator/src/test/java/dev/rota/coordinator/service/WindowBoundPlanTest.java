@@ -361,6 +361,24 @@ class WindowBoundPlanTest {
     }
 
     @Test
+    void noTimeIsPredictedWhileAllRolloutsArePaused() {
+        calls.add(hourly("night", TWO_TURNS));
+        Rollout waiting = apply(plan(calls.upgrade("night")));
+        GetRolloutRequest show =
+                GetRolloutRequest.newBuilder().setRollout(waiting.getId()).build();
+        assertThat(calls.stub().getRollout(show).getBinding().getForecastList()).isNotEmpty();
+
+        calls.stub()
+                .holdAll(HoldAllRequest.newBuilder()
+                        .setRequestId("hold")
+                        .setReason("fire")
+                        .build());
+
+        assertThat(calls.stub().getRollout(show).getBinding().getForecastList()).isEmpty();
+        assertThat(why(waiting.getId()).getEvidenceList()).noneMatch(line -> line.contains("would end by"));
+    }
+
+    @Test
     void whoHasStoppedEverythingIsNamedEverywhere() {
         calls.add(hourly("night", TWO_TURNS));
         calls.stub()

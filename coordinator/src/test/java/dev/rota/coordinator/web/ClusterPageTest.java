@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ClusterPageTest {
     @Test
     void eachOptionHasAFieldOfItsKind() {
-        assertThat(page().select("[data-option]").stream().map(ClusterPageTest::describe))
+        assertThat(page("", true).select("[data-option]").stream().map(ClusterPageTest::describe))
                 .containsExactly(
                         "Release: id=\"fetched\" name=\"to\" required [1.3]",
                         "Release: name=\"to\" required [(Choose), 1.2, 1.1]",
@@ -45,18 +45,39 @@ class ClusterPageTest {
         return label + ":" + field.removeAttr("data-option").attributes() + (choices.isEmpty() ? "" : " " + choices);
     }
 
-    private static Document page() {
+    @Test
+    void aRolloutDisablesTheFormsButKeepsTheirFields() {
+        Document busy = page("chat-1", true);
+
+        assertThat(busy.select("[data-option]")).hasSameSizeAs(page("", true).select("[data-option]"));
+        assertThat(busy.select("[data-live] button[disabled]").eachAttr("id"))
+                .containsExactly("fetch", "create-plan", "plan-reload");
+        assertThat(busy.select("[data-live] input[data-option]")).isEmpty();
+    }
+
+    @Test
+    void aReconfigurationIsOfferedOnlyIfTheRecipeHasOne() {
+        assertThat(page("", true).select("#do-reconfigure")).hasSize(1);
+        assertThat(page("", false).select("#do-reconfigure")).isEmpty();
+    }
+
+    private static Document page(String activeRollout, boolean reconfigurable) {
+        Cluster cluster = Cluster.newBuilder()
+                .setName("chat")
+                .setNodes(3)
+                .setActiveRollout(activeRollout)
+                .build();
         return Jsoup.parse(Templates.render(
                 "cluster",
                 Map.of(
                         "frame", new Frame("ann", "operator", true, false, "", "c1", Map.of(), "/", Instant.EPOCH),
-                        "cluster", Cluster.newBuilder().setName("chat").build(),
+                        "cluster", cluster,
                         "nodes", Slice.of(List.of(), 1, 1),
                         "filter", "",
                         "releases", List.of("1.1", "1.2"),
                         "source",
                                 ClusterReleases.newBuilder().addAvailable("1.3").build(),
-                        "offers", new Offers(true, true, true),
+                        "offers", new Offers(true, reconfigurable, true, true),
                         "windows", List.of(Window.newBuilder().setName("sunday").build()),
                         "plans", List.of())));
     }

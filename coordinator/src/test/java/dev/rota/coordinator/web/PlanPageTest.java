@@ -27,10 +27,10 @@ class PlanPageTest {
 
     /** The fields that {@code rota plan show --explain} does not print either, or that repeat another field. */
     private static final Set<String> NOT_SHOWN = Set.of("""
-            artifact_sha256 strategy reasons.code reasons.decided reasons.sentence reasons.cited.file reasons.cited.first_line
+            artifact_sha256 strategy rejoins pauses_before reasons.code reasons.decided reasons.sentence reasons.cited.file reasons.cited.first_line
             reasons.cited.kind reasons.cited.last_line reasons.cited.quote
-            dropped_fixes.module dropped_fixes.node dry_run from_defaults review_required basis.value scope.exclude scope.nodes
-            batches.metric_gates batches.observe_ms batches.watches hops.batches hops.first_batch hops.rehearsable images.node
+            dropped_fixes.module dropped_fixes.node review_required basis.value scope.exclude scope.nodes
+            batches.metric_gates batches.observe_ms batches.watches hops.rehearsable images.node
             binding.forecast.cluster binding.forecast.plan_id binding.forecast.rollout oversight.already_broken.code oversight.already_broken.node
             hops.reasons.cited.kind hops.undo.cited.kind manual.cited.kind manual.cited.quote manual.only.key manual.only.value sql.cited.kind sql.cited.quote
             requirements.answers.command requirements.answers.effect requirements.answers.name requirements.answers.subject requirements.refuses_apply""".split("\\s+", -1));
@@ -111,6 +111,8 @@ class PlanPageTest {
         Plan.Builder roles = filled().setRestores("").setRollbackOf("").setRollbackObstacle("");
         roles.addHops(roles.getHops(0)).addBatches(roles.getBatches(0)).addPausesBefore(0);
         roles.getBatchesBuilder(0).setReversibility("with-restore");
+        roles.clearHosts().clearModules().setFinalization("deferred");
+        roles.getOrderBuilder(0).setBatch(0);
         roles.getManualBuilder(0).setWhen("after");
         roles.getGroupsBuilder(0).addNodes("n2");
         Plan patch = filled().setOperation("patch").clearHosts().clearModules().build();

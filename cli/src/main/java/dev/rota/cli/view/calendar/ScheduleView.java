@@ -10,6 +10,7 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.Barred;
 import dev.rota.wire.operator.v1.Binding;
 import dev.rota.wire.operator.v1.Forecast;
@@ -30,7 +31,7 @@ public final class ScheduleView {
         }
         Binding binding = plan.getBinding();
         List<Forecast> turns = turns(binding);
-        text.field("window", window(binding))
+        text.field("window", PlanSummary.window(binding))
                 .field("time needed", binding.getNeedsMs() == 0 ? "" : needs(binding))
                 .field(
                         "first turn",
@@ -39,16 +40,6 @@ public final class ScheduleView {
                                 : TimeFormat.ahead(turns.get(0).getFrom(), text.page()) + ", if applied now")
                 .field("ends", end(binding, text.page()));
         alarm(binding, text);
-    }
-
-    private static String window(Binding binding) {
-        String name = binding.getWindow().isEmpty() ? "any matching window" : binding.getWindow();
-        String then = switch (binding.getAtClose()) {
-            case "rollback" -> "if it closes during a turn, the node is rolled back and the rollout ends";
-            case "hold" -> "if it closes during a turn, the rollout is held";
-            default -> "if it closes during a turn, that turn is finished";
-        };
-        return name + "; " + then;
     }
 
     private static String needs(Binding binding) {
@@ -123,7 +114,7 @@ public final class ScheduleView {
     /** Adds a rollout's window, and either why it waits or when the window closes. */
     public static void add(Rollout rollout, Text text) {
         if (rollout.hasBinding()) {
-            text.field("window", window(rollout.getBinding()));
+            text.field("window", PlanSummary.window(rollout.getBinding()));
         }
         addWaits(rollout, text);
         if (!rollout.hasBarred() && rollout.hasClosesAt() && !rollout.hasEndedAt()) {

@@ -1,5 +1,8 @@
 package dev.rota.cli.view.layout;
 
+import dev.rota.summary.Section;
+import java.util.Locale;
+
 /**
  * A column of a table.
  *
@@ -10,6 +13,16 @@ package dev.rota.cli.view.layout;
 public record Column(String heading, boolean right, int narrowest, boolean cut) {
     /** Width of columns that never become narrower than their values. */
     static final int RIGID = Integer.MAX_VALUE;
+
+    static Column of(Section.Column shared) {
+        String heading = shared.heading().toUpperCase(Locale.ROOT);
+        return switch (shared.content()) {
+            case NAME -> left(heading);
+            case NUMBER -> right(heading);
+            case PROSE -> folded(heading, 16);
+            case RESULT -> folded(heading, 11);
+        };
+    }
 
     public static Column left(String heading) {
         return new Column(heading, false, RIGID, false);

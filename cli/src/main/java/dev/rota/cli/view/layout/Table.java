@@ -1,5 +1,6 @@
 package dev.rota.cli.view.layout;
 
+import dev.rota.summary.Section;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +26,20 @@ public final class Table {
 
     public static Table of(List<Column> columns) {
         return new Table(List.copyOf(columns));
+    }
+
+    static Table of(Section section) {
+        Table table = of(section.columns().stream().map(Column::of).toList());
+        for (Section.Row row : section.rows()) {
+            List<Cell> cells = new ArrayList<>();
+            for (String text : row.cells()) {
+                boolean result = section.columns().get(cells.size()).content() == Section.Content.RESULT;
+                Tone tone = result ? Tone.of(row.emphasis()) : Tone.PLAIN;
+                cells.add(row.continues() && text.isEmpty() ? Cell.EMPTY : Cell.of(text, tone));
+            }
+            table.row(cells);
+        }
+        return table;
     }
 
     public Table row(Cell... cells) {

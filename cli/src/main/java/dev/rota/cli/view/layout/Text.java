@@ -1,5 +1,6 @@
 package dev.rota.cli.view.layout;
 
+import dev.rota.summary.Section;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -77,7 +78,31 @@ public final class Text {
         return List.copyOf(lines);
     }
 
-    /** All lines, each ended by a line feed. */
+    public Text add(List<Section> sections) {
+        sections.forEach(this::add);
+        return this;
+    }
+
+    /** Adds a part of a shared description. A table that opens the view is not indented. */
+    public Text add(Section section) {
+        if (section.isEmpty()) {
+            return this;
+        }
+        boolean opens = lines.isEmpty() && section.title().isEmpty();
+        if (!section.title().isEmpty()) {
+            heading(TextWidth.printable(section.title()));
+        } else if (!opens && !section.rows().isEmpty()) {
+            line("");
+        }
+        section.facts().forEach(fact -> field(fact.name(), fact.value(), Tone.of(fact.emphasis())));
+        section.items().forEach(this::item);
+        if (!section.rows().isEmpty()) {
+            table(opens ? 0 : 2, Table.of(section));
+        }
+        section.notes().forEach(note -> paragraph(2, note));
+        return this;
+    }
+
     /** Adds a heading and its items, unless there are none. */
     public Text section(String title, List<String> items) {
         if (!items.isEmpty()) {
@@ -87,6 +112,7 @@ public final class Text {
         return this;
     }
 
+    /** All lines, each ended by a line feed. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

@@ -1,5 +1,8 @@
 package dev.rota.cli.view.layout;
 
+import dev.rota.summary.RolloutFacts;
+import dev.rota.summary.Section;
+
 /** The semantic style of a text, which determines its colour. */
 public enum Tone {
     PLAIN(""),
@@ -26,9 +29,14 @@ public enum Tone {
         return switch (state) {
             case "succeeded", "done" -> GOOD;
             case "held", "paused", "pausing", "gate", "aborting", "retrying", "rolling back", "rolled back" -> WARN;
+            case RolloutFacts.WITH_SKIPS, "incomplete" -> WARN;
             case "STALLED", "NEVER_FITS", "failed", "timed-out", "refused", "aborted", "rolled-back" -> BAD;
-            case "waiting", "skipped", "", "-" -> FAINT;
+            case "waiting", "not reached", "skipped", "", "-" -> FAINT;
             default -> BUSY;
         };
+    }
+
+    static Tone of(Section.Emphasis emphasis) {
+        return valueOf(emphasis.name());
     }
 }

@@ -8,16 +8,10 @@ import dev.rota.cli.view.layout.Table;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
-import dev.rota.cli.view.layout.Units;
 import dev.rota.wire.operator.v1.NodeModule;
 import dev.rota.wire.operator.v1.NodeModuleList;
-import dev.rota.wire.operator.v1.NodeReload;
-import dev.rota.wire.operator.v1.Plan;
-import dev.rota.wire.operator.v1.ReloadedModule;
-import dev.rota.wire.operator.v1.Rollout;
-import java.time.Duration;
 
-/** Renders loaded and installed modules, planned reloads and their results. */
+/** Renders loaded and installed modules. */
 public final class ModulesView {
     private ModulesView() {}
 
@@ -77,75 +71,5 @@ public final class ModulesView {
 
     private static String digest(String digest, String otherwise) {
         return digest.isEmpty() ? otherwise : IdFormat.shown(digest);
-    }
-
-    /** Adds nothing unless the plan is a reload. */
-    static void add(Plan plan, Text text, boolean complete) {
-        if (plan.getModulesCount() > 0) {
-            ChangeTable.add(
-                    "module",
-                    plan.getModulesList(),
-                    m -> new ChangeTable.Change(
-                            m.getName(), digest(m.getBefore(), "not loaded"), digest(m.getAfter(), "not loaded")),
-                    text,
-                    complete);
-        }
-    }
-
-    /** Adds the reload result of each node. Adds nothing unless the rollout is a reload. */
-    public static void add(Rollout rollout, Text text) {
-        if (rollout.getReloadsCount() == 0) {
-            return;
-        }
-        Table table = Table.of(
-                Column.left("NODE"),
-                Column.left("STATE"),
-                Column.left("MODULE"),
-                Column.left("BEFORE"),
-                Column.left("AFTER"),
-                Column.right("LOADED IN"),
-                Column.right("SESSIONS"),
-                Column.right("TURN"));
-        for (NodeReload node : rollout.getReloadsList()) {
-            boolean first = true;
-            for (ReloadedModule m : node.getModulesList()) {
-                table.row(
-                        first ? Cell.of(node.getNode()) : Cell.EMPTY,
-                        first ? state(node.getState()) : Cell.EMPTY,
-                        Cell.of(m.getName()),
-                        Cell.of(digest(m.getBefore(), "not loaded")),
-                        after(m),
-                        Cell.of(m.hasLoadMs() ? m.getLoadMs() + " ms" : ""),
-                        first ? Cell.of(sessions(node)) : Cell.EMPTY,
-                        first ? Cell.of(took(node)) : Cell.EMPTY);
-                first = false;
-            }
-        }
-        text.heading("Modules").table(2, table);
-    }
-
-    /** Two of the API's states are shown by their usual names. */
-    private static Cell state(String state) {
-        return switch (state) {
-            case "under way" -> Cell.of("in progress", Tone.of(state));
-            case "went back" -> Cell.of("rolled back", Tone.of(state));
-            default -> Cell.state(state);
-        };
-    }
-
-    private static Cell after(ReloadedModule m) {
-        return m.getAfter().isEmpty()
-                ? Cell.of("")
-                : Cell.of(IdFormat.shown(m.getAfter()), m.getAfter().equals(m.getWanted()) ? Tone.GOOD : Tone.WARN);
-    }
-
-    private static String sessions(NodeReload node) {
-        return node.hasSessionsBefore() && node.hasSessionsAfter()
-                ? node.getSessionsBefore() + " -> " + node.getSessionsAfter()
-                : "";
-    }
-
-    private static String took(NodeReload node) {
-        return node.getTookMs() == 0 ? "" : Units.elapsed(Duration.ofMillis(node.getTookMs()));
     }
 }

@@ -4,6 +4,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
+import dev.rota.summary.Abbreviations;
 import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.Lane;
@@ -105,13 +106,13 @@ public final class PlanStepsView {
     private static String source(List<Citation> citations) {
         return citations.isEmpty()
                 ? ""
-                : citations.stream().map(ReasonView::place).collect(Collectors.joining(", ", " (", ")"));
+                : citations.stream().map(PlanSummary::place).collect(Collectors.joining(", ", " (", ")"));
     }
 
     private static void code(List<String> lines, Text text, boolean complete) {
         int shown = Abbreviations.shown(lines.size(), SUMMARY_LINES, complete);
         lines.subList(0, shown).forEach(line -> text.line(("    | " + TextWidth.printable(line)).stripTrailing()));
-        Abbreviations.addOmitted(4, lines.size() - shown, "lines", text);
+        Abbreviations.omitted(lines.size() - shown, "lines").forEach(notice -> text.paragraph(4, notice));
     }
 
     private static void assumeHint(Plan plan, Text text) {

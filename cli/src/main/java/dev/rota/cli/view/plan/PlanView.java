@@ -1,17 +1,17 @@
 package dev.rota.cli.view.plan;
 
 import dev.rota.cli.view.IdFormat;
+import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.calendar.ScheduleView;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.rehearsal.PlanRehearsalView;
-import dev.rota.contract.protocol.OperationKind;
-import dev.rota.summary.ConfigurationSummary;
-import dev.rota.summary.DataStatement;
-import dev.rota.summary.DowntimeForecast;
+import dev.rota.summary.PlanChanges;
+import dev.rota.summary.PlanDetails;
+import dev.rota.summary.PlanFacts;
 import dev.rota.summary.PlanSummary;
-import dev.rota.summary.RollbackStatement;
+import dev.rota.summary.RolloutFacts;
 import dev.rota.wire.operator.v1.Hop;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Reason;
@@ -40,7 +40,7 @@ public final class PlanView {
         }
         ReviewView.pending(plan).forEach(command -> text.line("Review:   " + command));
         if (PlanSummary.needsApproval(plan)) {
-            text.line("Approve:  " + ApprovalView.command(plan));
+            text.line("Approve:  rota plan approve " + id + "   (as an operator other than " + plan.getCreatedBy() + ")");
         }
         return text.line("Apply:    " + page.paint(Tone.STRONG, "rota apply " + id + " --wait"))
                 .toString();
@@ -62,62 +62,42 @@ public final class PlanView {
                         Tone.STRONG,
                         plan.getDryRun() ? "plan (dry run, not kept)" : "plan " + IdFormat.shown(plan.getId())))
                 .field("cluster", cluster(plan.getCluster(), plan.getProduct()))
-                .field("change", PlanSummary.change(plan));
-        PlanSummary.images(plan).forEach(change -> text.field("image", change));
-        text.field("migrations", String.join(" ", plan.getMigrationsList()))
-                .field("nodes", TurnsView.order(plan, complete))
-                .field("left out", SafeguardsView.leftOut(plan.getScope(), complete))
-                .field("pauses", TurnsView.pauses(plan))
-                .field("commands", PlanSummary.turnCommands(plan));
+                .field("change", PlanSummary.change(plan))
+                .add(PlanFacts.scope(plan, complete));
         modes(plan, text);
-        text.field("quorum", SafeguardsView.quorum(plan))
-                .field("defaults", String.join(", ", plan.getFromDefaultsList()))
-                .field("assumed", PlanDetailsView.facts(plan.getAssumedMap()))
-                .field("override", plan.getOverride())
-                .field("again", plan.getAgain());
-        if (plan.getBatchesCount() > 0) {
-            text.field("duration", PlanSummary.duration(plan))
-                    .field("downtime", DowntimeForecast.of(plan))
-                    .field("also stops", PlanSummary.neighbours(plan))
-                    .field("smoke tests", PlanSummary.smokeTests(plan))
-                    .field("untested", plan.getOversight().getUntested())
-                    .field("census", PlanSummary.census(plan))
-                    .field("on failure", PlanSummary.failure(plan));
-            text.field(RollbackStatement.recovers(plan) ? "data" : "rollback", RollbackStatement.of(plan))
-                    .field("storage", String.join("; ", DataStatement.of(plan)))
-                    .field("restore", plan.getReplacedData())
-                    .field("evidence", PlanSummary.evidence(plan));
-            SafeguardsView.addFinalize(plan, text);
-        }
+        text.add(PlanFacts.consequences(plan));
         PlanRehearsalView.add(plan, text);
         ReviewView.addVerdicts(plan, text);
-        ApprovalView.add(plan, text);
+        text.add(PlanFacts.approval(plan, TimeFormat::full));
         RequirementsView.addOpen(plan.getRequirementsList(), plan.getRehearsal().getObstacle(), text);
         if (complete) {
             RequirementsView.addMet(plan.getRequirementsList(), text);
         }
         ScheduleView.add(plan, text);
-        text.section("Configuration", ConfigurationSummary.changes(plan));
-        PackagesView.add(plan, text, complete);
-        HostsView.add(plan, text, complete);
-        ModulesView.add(plan, text, complete);
-        MonitoringView.addMetricGates(plan, text, complete);
-        text.section("Warnings", PlanSummary.warnings(plan));
+        text.add(PlanChanges.of(plan, complete))
+                .add(PlanDetails.metricGates(plan, complete))
+                .section("Warnings", PlanSummary.warnings(plan));
         ReviewView.addPassages(plan, text, complete);
-        MonitoringView.broken(plan.getOversight().getAlreadyBrokenList(), text);
+        text.add(RolloutFacts.alreadyBroken(plan.getOversight().getAlreadyBrokenList()));
         PlanStepsView.add(plan, text, complete, asked);
         if (complete) {
             PlanRehearsalView.addDetails(plan, text);
-            PlanDetailsView.add(plan, text);
+            details(plan, text);
         }
         return text;
     }
 
-    /** Whether the nodes keep the release they have, and their data. */
-    public static boolean keepsReleaseAndData(String operation) {
-        return OperationKind.of(operation)
-                .filter(OperationKind::keepsReleaseAndData)
-                .isPresent();
+    private static void details(Plan plan, Text text) {
+        String by = plan.getCreatedBy().isEmpty() ? "" : " by " + plan.getCreatedBy();
+        text.add(PlanDetails.settings(plan))
+                .field("planned", plan.hasCreatedAt() ? TimeFormat.full(plan.getCreatedAt()) + by : by.strip());
+        ScheduleView.addForecast("Schedule, if it is applied now", plan.getBinding(), text);
+        for (int i = 0; i < plan.getHopsCount(); i++) {
+            text.add(PlanDetails.procedure(plan, i)).heading("Rules (>> marks the one that decided the mode)");
+            plan.getHops(i).getReasonsList().forEach(reason -> ReasonView.add(reason, text));
+            text.add(PlanDetails.work(plan, plan.getHops(i)));
+        }
+        text.add(PlanDetails.basis(plan));
     }
 
     private static void modes(Plan plan, Text text) {

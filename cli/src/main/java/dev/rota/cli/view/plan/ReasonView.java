@@ -30,10 +30,6 @@ public final class ReasonView {
         return TextWidth.printable(PlanSummary.quote(citation));
     }
 
-    static String place(Citation citation) {
-        return TextWidth.printable(PlanSummary.place(citation));
-    }
-
     /** {@code CODE: sentence}. */
     public static String inline(Reason reason) {
         return reason.getCode().isEmpty() ? reason.getSentence() : reason.getCode() + ": " + reason.getSentence();

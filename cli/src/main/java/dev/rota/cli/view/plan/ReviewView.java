@@ -6,6 +6,7 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.internal.Markup;
+import dev.rota.summary.PlanSummary;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.ReleaseReview;
@@ -97,7 +98,7 @@ public final class ReviewView {
 
     /** Shows prose without its markup and line breaks, and code as it is. */
     private static void excerpt(Text text, Citation place, String lines) {
-        text.item(ReasonView.place(place));
+        text.item(PlanSummary.place(place));
         boolean code = false;
         for (String part : FENCE.split(lines, -1)) {
             for (String line : (code ? part : WRAPPED.matcher(part).replaceAll(" "))

@@ -5,7 +5,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
-import dev.rota.cli.view.plan.Abbreviations;
+import dev.rota.summary.Abbreviations;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Hold;
 import java.util.List;

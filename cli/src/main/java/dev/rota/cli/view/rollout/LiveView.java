@@ -10,6 +10,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Table;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
+import dev.rota.summary.RolloutFacts;
 import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.ArrayList;
@@ -41,14 +42,14 @@ public final class LiveView {
                 Math.max(
                         FEWEST_NODES,
                         room - (rollout.hasBarred() ? 10 : 8) - Math.min(1, rollout.getAmendmentsCount())));
-        lines.addAll(nodes(shown, page).lines(page));
+        lines.addAll(nodes(rollout, shown, page).lines(page));
         int hidden = rollout.getNodesCount() - shown.size();
         if (hidden > 0) {
             lines.add("and " + hidden + " more, waiting or done");
         }
         lines.addAll(waits);
         if (rollout.getAmendmentsCount() > 0) {
-            String newest = RolloutView.amendment(rollout.getAmendments(rollout.getAmendmentsCount() - 1));
+            String newest = RolloutFacts.amendment(rollout.getAmendments(rollout.getAmendmentsCount() - 1));
             lines.add(clipped("amended: " + newest, Tone.WARN, page));
         }
         if (rollout.hasHold()) {
@@ -77,8 +78,8 @@ public final class LiveView {
 
     private static String title(Rollout rollout, Page page) {
         String what = "rollout " + IdFormat.shown(rollout.getId()) + "  " + rollout.getCluster() + "  "
-                + rollout.getFrom() + " -> " + rollout.getTo() + "  " + rollout.getMode();
-        String state = TextWidth.orDash(rollout.getState());
+                + RolloutFacts.title(rollout) + "  " + rollout.getMode();
+        String state = TextWidth.orDash(RolloutFacts.state(rollout));
         return page.paint(
                         Tone.STRONG,
                         TextWidth.clip(TextWidth.printable(what), page.width() - TextWidth.width(state) - 2))
@@ -110,7 +111,7 @@ public final class LiveView {
         return List.of("waiting", "done", "skipped", "left out").contains(node.getState());
     }
 
-    private static Table nodes(List<NodeProgress> nodes, Page page) {
+    private static Table nodes(Rollout rollout, List<NodeProgress> nodes, Page page) {
         Table table = Table.of(
                 Column.left("NODE"),
                 Column.left("PHASE"),
@@ -120,7 +121,7 @@ public final class LiveView {
         for (NodeProgress node : nodes) {
             table.row(
                     Cell.of(node.getNode()),
-                    Cell.state(node.getAttempt() > 1 ? node.getState() + " #" + node.getAttempt() : node.getState()),
+                    Cell.state(RolloutFacts.state(rollout, node) + (node.getAttempt() > 1 ? " #" + node.getAttempt() : "")),
                     Cell.of(idle(node) || !node.hasSince() ? "" : TimeFormat.age(node.getSince(), page)),
                     node.getOutOfService() ? Cell.of("out", Tone.WARN) : Cell.of("in"),
                     Cell.of(node.getDetail()));

@@ -5,7 +5,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
-import dev.rota.cli.view.plan.Abbreviations;
+import dev.rota.summary.Abbreviations;
 import dev.rota.wire.operator.v1.Rollout;
 
 /** Renders what is still to do after a rollout has succeeded: the remaining nodes, or the finalize phase. */
@@ -26,19 +26,6 @@ public final class OutcomeView {
                                 + upgrade.getFrom() + " to " + upgrade.getTo()
                                 + ". Finalizing it is the point of no return: it cannot be rolled back afterwards.")
                 .toString();
-    }
-
-    /** The state, which is never a plain "succeeded" after a skip. */
-    static String state(Rollout rollout) {
-        return rollout.getState() + (succeededWithSkips(rollout) ? " with skips" : "");
-    }
-
-    static Tone tone(Rollout rollout) {
-        return succeededWithSkips(rollout) ? Tone.WARN : Tone.of(rollout.getState());
-    }
-
-    private static boolean succeededWithSkips(Rollout rollout) {
-        return rollout.getState().equals("succeeded") && rollout.getSkippedCount() > 0;
     }
 
     /** Adds the notices, and one unwrapped line that ends with any next command unless the rollout is complete or has not succeeded. */

@@ -5,6 +5,7 @@ import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.calendar.ScheduleView;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Units;
+import dev.rota.summary.RolloutFacts;
 import dev.rota.wire.operator.v1.Barred;
 import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.Rollout;
@@ -65,7 +66,7 @@ public final class RolloutChangeTracker {
             node.getGatesList()
                     .forEach(gate -> takeStep(node.getNode(), "gate", gate, gate.getMessage())
                             .ifPresent(changes::add));
-            takeNode(node, TimeFormat.instant(rollout.getStartedAt()), changes);
+            takeNode(rollout, node, changes);
         }
         rollout.getAmendmentsList().stream()
                 .skip(amendments)
@@ -74,7 +75,7 @@ public final class RolloutChangeTracker {
                         "-",
                         "plan",
                         "amended",
-                        TextWidth.printable(RolloutView.amendment(a)))));
+                        TextWidth.printable(RolloutFacts.amendment(a)))));
         amendments = rollout.getAmendmentsCount();
         changes.sort(ENDS_BEFORE_BEGINNINGS);
         if (!rollout.getState().equals(state)) {
@@ -170,8 +171,9 @@ public final class RolloutChangeTracker {
                 new RolloutChange(TimeFormat.instant(at), node, subject, step.getOutcome(), String.join("  ", note)));
     }
 
-    private void takeNode(NodeProgress node, Instant start, List<RolloutChange> changes) {
-        String now = node.getState();
+    private void takeNode(Rollout rollout, NodeProgress node, List<RolloutChange> changes) {
+        Instant start = TimeFormat.instant(rollout.getStartedAt());
+        String now = RolloutFacts.state(rollout, node);
         if (now.equals(states.put(node.getNode(), now))) {
             return;
         }
@@ -180,7 +182,7 @@ public final class RolloutChangeTracker {
             case "gate" ->
                 changes.add(new RolloutChange(
                         at, node.getNode(), "gate", "running", TextWidth.printable(node.getDetail())));
-            case "held", "skipped", "retrying", "rolling back", "rolled back" ->
+            case "held", "skipped", "retrying", "rolling back", "rolled back", "failed" ->
                 changes.add(new RolloutChange(at, node.getNode(), "turn", now, TextWidth.printable(node.getDetail())));
             case "done" -> {
                 if (done.add(node.getNode())) {
@@ -214,7 +216,7 @@ public final class RolloutChangeTracker {
         String note = rollout.hasEndedAt()
                 ? Units.elapsed(TimeFormat.between(rollout.getStartedAt(), rollout.getEndedAt()))
                 : barred(rollout) + TextWidth.printable(rollout.getHold().getCode());
-        return new RolloutChange(at, "-", "rollout", rollout.getState(), note);
+        return new RolloutChange(at, "-", "rollout", RolloutFacts.state(rollout), note);
     }
 
     /** The rollout's latest timestamp, used for changes that have none of their own. */

@@ -11,21 +11,13 @@ import dev.rota.cli.view.layout.Text;
 import dev.rota.cli.view.layout.TextWidth;
 import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
-import dev.rota.cli.view.plan.ModulesView;
-import dev.rota.cli.view.plan.MonitoringView;
 import dev.rota.cli.view.plan.PlanView;
 import dev.rota.cli.view.plan.ReasonView;
-import dev.rota.cli.view.plan.SafeguardsView;
-import dev.rota.contract.protocol.MigrationFacts;
-import dev.rota.contract.protocol.OperationKind;
-import dev.rota.summary.ConfigurationSummary;
-import dev.rota.wire.operator.v1.Amendment;
+import dev.rota.summary.RolloutFacts;
 import dev.rota.wire.operator.v1.NodeProgress;
-import dev.rota.wire.operator.v1.Rollback;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.Stall;
 import java.time.Duration;
-import java.util.List;
 
 /** Renders a rollout in full, as a summary, or as the acknowledgement of a command. */
 public final class RolloutView {
@@ -36,14 +28,8 @@ public final class RolloutView {
         Text text = new Text(page);
         addFacts(rollout, text);
         text.heading("Nodes").table(2, nodes(rollout, page));
-        ModulesView.add(rollout, text);
-        MonitoringView.broken(rollout.getAlreadyBrokenList(), text);
         ScheduleView.addForecast("Remaining work", rollout.getBinding(), text);
-        MetricGatesView.add(rollout, text);
-        addAcceptedFailures(rollout, text);
-        addProbe(rollout, text);
-        addPhases(rollout, text);
-        ReplacedDataView.add(rollout.getReplacedList(), rollout.getRestoreNotesList(), text);
+        addResults(rollout, text);
         if (rollout.hasHold()) {
             text.line("");
             HoldView.add(rollout.getHold(), text);
@@ -56,13 +42,7 @@ public final class RolloutView {
     public static String summary(Rollout rollout, Page page) {
         Text text = new Text(page);
         addFacts(rollout, text);
-        ModulesView.add(rollout, text);
-        MonitoringView.broken(rollout.getAlreadyBrokenList(), text);
-        MetricGatesView.add(rollout, text);
-        addAcceptedFailures(rollout, text);
-        addProbe(rollout, text);
-        addPhases(rollout, text);
-        ReplacedDataView.add(rollout.getReplacedList(), rollout.getRestoreNotesList(), text);
+        addResults(rollout, text);
         OutcomeView.add(rollout, text);
         return text.toString();
     }
@@ -70,8 +50,7 @@ public final class RolloutView {
     /** What the {@link #summary} of a success has beyond the routine; normally empty. */
     public static String remarks(Rollout rollout, Page page) {
         Text text = new Text(page);
-        MonitoringView.broken(rollout.getAlreadyBrokenList(), text);
-        addAcceptedFailures(rollout, text);
+        text.add(RolloutFacts.remarks(rollout));
         ReplacedDataView.add(rollout.getReplacedList(), rollout.getRestoreNotesList(), text);
         OutcomeView.add(rollout, text);
         return text.toString();
@@ -79,22 +58,11 @@ public final class RolloutView {
 
     /** The state after a recipe was adopted, and how to continue if the rollout is still held. */
     public static String adopted(Rollout rollout, Page page) {
-        Text text = new Text(page);
-        addAmendments(rollout, text);
+        Text text = new Text(page).add(RolloutFacts.course(rollout, TimeFormat::full));
         if (rollout.hasHold()) {
             HoldView.add(rollout.getHold(), text);
         }
         return acknowledged(rollout, page) + text;
-    }
-
-    private static void addAmendments(Rollout rollout, Text text) {
-        rollout.getAmendmentsList()
-                .forEach(a -> text.field("amended", TimeFormat.full(a.getAt()) + ": " + amendment(a), Tone.WARN));
-    }
-
-    /** One line that describes the amendment and names the admin who requested it. */
-    static String amendment(Amendment amendment) {
-        return amendment.getSentence() + (amendment.getBy().isEmpty() ? "" : " (by " + amendment.getBy() + ")");
     }
 
     /** Confirms that evidence was set aside, and shows the answers that a hold has now. */
@@ -138,13 +106,12 @@ public final class RolloutView {
         Page page = text.page();
         text.line(page.paint(Tone.STRONG, "rollout " + IdFormat.shown(rollout.getId())) + " " + state(rollout, page))
                 .field("cluster", PlanView.cluster(rollout.getCluster(), rollout.getProduct()))
-                .field("operation", PlanView.keepsReleaseAndData(rollout.getOperation()) ? rollout.getOperation() : "")
-                .field("path", path(rollout))
+                .field("operation", RolloutFacts.title(rollout))
+                .field("path", RolloutFacts.path(rollout))
                 .field("mode", rollout.getMode())
                 .field("reason", rollout.hasReason() ? ReasonView.inline(rollout.getReason()) : "")
                 .field("plan", IdFormat.shown(rollout.getPlanId()))
                 .field("rollback of", rollout.getRollbackOf())
-                .field("restores", rollout.getRestores().isEmpty() ? "" : "backup " + rollout.getRestores())
                 .field("started", started(rollout))
                 .field("ended", rollout.hasEndedAt() ? TimeFormat.full(rollout.getEndedAt()) : "")
                 .field("duration", TimeFormat.took(rollout.getStartedAt(), rollout.getEndedAt(), page))
@@ -152,17 +119,8 @@ public final class RolloutView {
                 .field("held", rollout.getHeldMs() == 0 ? "" : share(rollout.getHeldMs()))
                 .field("overhead", share(rollout.getOverheadMs()))
                 .field("steps", rollout.getStepsDone() + " of " + rollout.getStepsTotal())
-                .field("left out", SafeguardsView.leftOut(rollout.getScope(), false))
-                .field("skipped", String.join(", ", rollout.getSkippedList()))
-                .field("census", TextWidth.printable(rollout.getCensus()))
-                .field("rollback", rollout.getGoingBack())
-                .field("finalize", rollout.getFinalization());
-        addAmendments(rollout, text);
-        addAcceptedMigrations(rollout, text);
+                .add(RolloutFacts.course(rollout, TimeFormat::full));
         ScheduleView.add(rollout, text);
-        if (rollout.hasRollback()) {
-            rollback(rollout, text);
-        }
         if (rollout.hasMixedSince()) {
             text.field(
                     "mixed",
@@ -183,60 +141,20 @@ public final class RolloutView {
         return over ? ", over the limit of " + Units.setting(ms) : "; the limit is " + Units.setting(ms);
     }
 
-    private static void rollback(Rollout rollout, Text text) {
-        Rollback back = rollout.getRollback();
-        String nodes = TextWidth.printable(String.join(", ", back.getNodesList()));
-        text.field(
-                        "rollback",
-                        nodes + (rollout.hasEndedAt() ? " rolled" : " rolling") + " back"
-                                + (rollout.getOperation().equals(OperationKind.RECONFIGURE.label())
-                                        ? ""
-                                        : " to " + back.getTo())
-                                + ", by " + TextWidth.printable(back.getBy()) + " at " + TimeFormat.full(back.getAt()),
-                        Tone.WARN)
-                .field("cause", TextWidth.printable(back.getWhy()));
-        if (back.getAll()) {
-            text.field("also", "all nodes upgraded earlier", Tone.WARN);
-        }
-    }
-
     /** One line with the overdue work, the stall's start and its likely cause. */
     static String stalled(Stall stall, Page page) {
         return "since " + TimeFormat.withAge(stall.getSince(), page) + ": " + stall.getSubject()
                 + " is overdue; likely cause: " + stall.getCause();
     }
 
-    private static String path(Rollout rollout) {
-        if (PlanView.keepsReleaseAndData(rollout.getOperation())) {
-            return (rollout.getOperation().equals("finalize") ? rollout.getTo() : rollout.getFrom()) + " (unchanged)";
-        }
-        return rollout.getPathCount() <= 2
-                ? rollout.getFrom() + " -> " + rollout.getTo()
-                : String.join(" -> ", rollout.getPathList())
-                        + (rollout.hasEndedAt() ? "" : ", current hop to " + rollout.getPath(rollout.getHop()));
-    }
-
     private static String state(Rollout rollout, Page page) {
-        return page.paint(OutcomeView.tone(rollout), TextWidth.orDash(OutcomeView.state(rollout)));
+        String state = RolloutFacts.state(rollout);
+        return page.paint(Tone.of(state), TextWidth.orDash(state));
     }
 
     private static String started(Rollout rollout) {
         String by = rollout.getStartedBy().isEmpty() ? "" : " by " + rollout.getStartedBy();
         return rollout.hasStartedAt() ? TimeFormat.full(rollout.getStartedAt()) + by : "";
-    }
-
-    private static void addAcceptedMigrations(Rollout rollout, Text text) {
-        rollout.getNodesList().stream()
-                .flatMap(node -> node.getStepsList().stream())
-                .filter(step -> step.containsFacts(MigrationFacts.ACCEPTED))
-                .forEach(step -> text.field(
-                        "accepted",
-                        (step.containsFacts(MigrationFacts.FAILED)
-                                        ? "failed migration " + step.getFactsOrThrow(MigrationFacts.FAILED)
-                                        : "migration with an unknown outcome")
-                                + ", by "
-                                + step.getFactsOrThrow(MigrationFacts.ACCEPTED),
-                        Tone.WARN));
     }
 
     private static String share(long ms) {
@@ -254,7 +172,7 @@ public final class RolloutView {
         for (NodeProgress node : rollout.getNodesList()) {
             table.row(
                     Cell.of(node.getNode()),
-                    Cell.state(node.getState()),
+                    Cell.state(RolloutFacts.state(rollout, node)),
                     Cell.of(node.hasSince() && !rollout.hasEndedAt() ? TimeFormat.age(node.getSince(), page) : ""),
                     Cell.of(node.getAttempt() == 0 ? "" : Integer.toString(node.getAttempt())),
                     node.getOutOfService() ? Cell.of("out", Tone.WARN) : Cell.of("in"),
@@ -263,28 +181,15 @@ public final class RolloutView {
         return table;
     }
 
-    private static void addProbe(Rollout rollout, Text text) {
+    private static void addResults(Rollout rollout, Text text) {
+        text.add(RolloutFacts.results(rollout));
+        text.add(RolloutFacts.remarks(rollout));
         if (rollout.hasProbe()) {
-            MonitoringView.measured(rollout.getProbe(), text);
+            text.add(RolloutFacts.probe(rollout.getProbe()));
         }
-    }
-
-    private static void addPhases(Rollout rollout, Text text) {
         for (Table table : PhaseTable.of(rollout, text.page().indented(2))) {
             text.heading("Phases, milliseconds").table(2, table);
         }
-    }
-
-    private static void addAcceptedFailures(Rollout rollout, Text text) {
-        List<String> accepted = rollout.getNodesList().stream()
-                .flatMap(node -> node.getGatesList().stream())
-                .filter(gate -> gate.containsFacts("skipped"))
-                .flatMap(gate -> gate.getFactsMap().entrySet().stream()
-                        .filter(fact -> fact.getKey().startsWith("smoke."))
-                        .map(fact -> fact.getValue() + " (skipped by " + gate.getFactsOrThrow("skipped") + ")"))
-                .toList();
-        text.section("Failed smoke tests", accepted)
-                .section("Differences in the census", rollout.getAcceptedDifferencesList())
-                .section("Configuration", ConfigurationSummary.outcomes(rollout));
+        ReplacedDataView.add(rollout.getReplacedList(), rollout.getRestoreNotesList(), text);
     }
 }

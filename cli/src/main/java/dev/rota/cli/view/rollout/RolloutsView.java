@@ -8,6 +8,7 @@ import dev.rota.cli.view.layout.Column;
 import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.layout.Table;
 import dev.rota.cli.view.layout.Text;
+import dev.rota.summary.RolloutFacts;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutList;
 
@@ -22,21 +23,21 @@ public final class RolloutsView {
         Table table = Table.of(
                 Column.left("ROLLOUT"),
                 Column.left("CLUSTER"),
-                Column.folded("PATH", 8),
+                Column.folded("OPERATION", 12),
                 Column.left("MODE"),
                 Column.left("STATE"),
-                Column.right("STEPS"),
                 Column.folded("STARTED", 10),
+                Column.folded("BY", 8),
                 Column.right("DURATION"));
         rollouts.getRolloutsList()
                 .forEach(rollout -> table.row(
                         Cell.of(IdFormat.shown(rollout.getId())),
                         Cell.of(rollout.getCluster()),
-                        Cell.of(rollout.getFrom() + " -> " + rollout.getTo()),
+                        Cell.of(RolloutFacts.title(rollout)),
                         Cell.of(rollout.getMode()),
-                        Cell.of(OutcomeView.state(rollout), OutcomeView.tone(rollout)),
-                        Cell.of(rollout.getStepsDone() + "/" + rollout.getStepsTotal()),
+                        Cell.state(RolloutFacts.state(rollout)),
                         Cell.of(rollout.hasStartedAt() ? TimeFormat.full(rollout.getStartedAt()) : ""),
+                        Cell.of(rollout.getStartedBy()),
                         Cell.of(TimeFormat.took(rollout.getStartedAt(), rollout.getEndedAt(), page))));
         Text text = new Text(page).table(0, table);
         rollouts.getRolloutsList().stream()

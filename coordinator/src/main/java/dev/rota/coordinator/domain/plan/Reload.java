@@ -19,6 +19,9 @@ import java.util.stream.Collectors;
 public record Reload(
         SortedMap<String, List<Change>> changes, Optional<Release.ArtifactRef> artifact, Optional<String> rollbackOf)
         implements Operation {
+    /** The file name of an artifact that an operator has uploaded for the reload. Any other is that of a release. */
+    public static final String UPLOAD = "modules.tar.gz";
+
     public Reload {
         SortedMap<String, List<Change>> all = new TreeMap<>();
         changes.forEach((node, list) -> all.put(node, List.copyOf(list)));

@@ -60,7 +60,7 @@ public final class ReloadRollbackPlanner {
                 new ReloadPlanBuilder(in, request, in.recipe().modules().get(), past.seen(), true);
         Reload done = past.rollout().plan().reload().orElseThrow();
         ReloadRollbackPlanner planner = new ReloadRollbackPlanner(in, past, done);
-        Optional<Refused> refused = planner.refused().or(loading::refused);
+        Optional<Refused> refused = refusedByHistory(past.rollout()).or(loading::refused);
         return refused.isPresent() ? refused.get() : planner.plan(loading);
     }
 
@@ -88,16 +88,19 @@ public final class ReloadRollbackPlanner {
         return fetches && plan.reload().flatMap(Reload::artifact).isEmpty();
     }
 
-    private Optional<Refused> refused() {
-        RolloutSummary rollout = past.rollout();
+    /** The refusals that do not depend on what the nodes run now. */
+    public static Optional<Refused> refusedByHistory(RolloutSummary rollout) {
         return RollbackPlanner.notEnded(rollout)
-                .or(() -> obstacle(rollout.plan()).map(why -> new Refused(RefusalCode.NO_WAY_BACK, noWay(why))))
-                .or(() -> RollbackPlanner.tooOld(rollout, in.cluster()));
+                .or(() -> obstacle(rollout.plan()).map(why -> noWay(rollout, why)))
+                .or(() -> RollbackPlanner.tooOld(rollout));
     }
 
-    private String noWay(String why) {
-        return "rollout " + past.rollout().id() + " cannot be rolled back: " + why + ". 'rota reload "
-                + in.cluster().name() + " --from DIRECTORY' loads the files of a local directory on every node";
+    private static Refused noWay(RolloutSummary rollout, String why) {
+        return new Refused(
+                RefusalCode.NO_WAY_BACK,
+                "rollout " + rollout.id() + " cannot be rolled back: " + why + ". 'rota reload "
+                        + rollout.plan().cluster()
+                        + " --from DIRECTORY' loads the files of a local directory on every node");
     }
 
     private PlanResult plan(ReloadPlanBuilder loading) {

@@ -221,14 +221,14 @@ public final class RollbackPlanner {
     }
 
     /** Refuses if a later rollout must be rolled back first. */
-    public static Optional<Refused> tooOld(RolloutSummary past, Inventory.Cluster cluster) {
+    public static Optional<Refused> tooOld(RolloutSummary past) {
         return past.later().map(later -> {
             String next = past.laterTarget().orElse(later);
             return new Refused(
                     RefusalCode.ROLLOUT_TOO_OLD,
                     past.rolledBack()
                             ? "rollout " + past.id() + " has already been rolled back by " + later
-                            : "rollout " + next + " of cluster " + cluster.name() + " ran after " + past.id());
+                            : "rollout " + next + " of cluster " + past.plan().cluster() + " ran after " + past.id());
         });
     }
 
@@ -241,7 +241,7 @@ public final class RollbackPlanner {
             case UPGRADE, ROLLBACK ->
                 past.finalized()
                         ? refusal(past.verdict())
-                        : halfChanged().or(() -> tooOld(past, in.cluster())).or(() -> refusal(past.verdict()));
+                        : halfChanged().or(() -> tooOld(past)).or(() -> refusal(past.verdict()));
             case RESTORE ->
                 past.plan().rejoins()
                         ? nothingToRollBack("only joined nodes to the cluster")

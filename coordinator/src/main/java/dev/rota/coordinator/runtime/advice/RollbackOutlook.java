@@ -5,10 +5,12 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
+import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.history.RolloutHistory.Outlook;
 import dev.rota.coordinator.plan.DataLossPolicy;
 import dev.rota.coordinator.plan.OperationRequest;
 import dev.rota.coordinator.plan.PlanRequest;
+import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
@@ -24,15 +26,19 @@ import java.util.TreeMap;
 /** Says whether an ended rollout can be rolled back now, by asking the planner with the agents' latest reports. Thread-safe. */
 public record RollbackOutlook(StateReader state, ClusterConfig config, PlanCreation plans, AgentRegistry agents) {
     /**
-     * The planner's answer. The {@code recorded} one stands only where the planner has nothing to decide, or cannot be asked: a reload needs
-     * the agents' lists of modules, and a cluster with an active rollout is changing.
+     * The planner's answer. The {@code recorded} one stands only where the planner has nothing to decide, or cannot be asked. No plan is
+     * offered while the cluster has an active rollout.
      */
     public Outlook checked(RolloutState r, Outlook recorded) {
         String cluster = r.plan().cluster();
-        if (!recorded.plannable()
-                || r.plan().reload().isPresent()
-                || state.get().active(cluster).isPresent()) {
-            return recorded;
+        if (!recorded.plannable() || state.get().active(cluster).isPresent()) {
+            return new Outlook(recorded.reversibility(), recorded.sentence(), false);
+        }
+        if (r.plan().reload().isPresent()) {
+            // The rest of its planning needs the agents' lists of modules.
+            return ReloadRollbackPlanner.refusedByHistory(RolloutHistory.of(state.get(), r))
+                    .map(no -> new Outlook(recorded.reversibility(), "not possible now: " + no.cause(), false))
+                    .orElse(recorded);
         }
         try {
             Plan plan = plan(r);

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Predicts when window-bound plans and rollouts will run, ignoring the open-ended global pause. Caches results briefly.
- * Thread-safe.
+ * Predicts when window-bound plans and rollouts will run. The global pause has no known end, so it leaves a forecast with only its
+ * alarm. Caches results briefly. Thread-safe.
  */
 public final class Forecasts {
 
@@ -116,9 +116,11 @@ public final class Forecasts {
     }
 
     private static Forecast worked(Calendar calendar, Plan plan, int fromBatch, Instant from) {
-        return fromBatch >= plan.batches().size()
-                ? NOTHING
-                : new Timetable(calendar.with(Optional.empty())).forecast(plan, fromBatch, from);
+        if (fromBatch >= plan.batches().size()) {
+            return NOTHING;
+        }
+        Forecast unpaused = new Timetable(calendar.with(Optional.empty())).forecast(plan, fromBatch, from);
+        return calendar.globalPause().isPresent() ? new Forecast(List.of(), unpaused.alarm()) : unpaused;
     }
 
     /** The time that must remain before a window closes: the longest turn from {@code fromBatch} on, including its rollback. */

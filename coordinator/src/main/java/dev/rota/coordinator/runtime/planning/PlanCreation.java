@@ -15,6 +15,7 @@ import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.history.ConfirmedSteps;
 import dev.rota.coordinator.history.MeasuredDurations;
+import dev.rota.coordinator.history.ReloadWarnings;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
@@ -278,7 +279,8 @@ public final class PlanCreation {
                 s.registry().acceptedData(cluster.name()),
                 id -> s.rollout(id).map(rollout -> rollout.plan()));
         Plan asking = AddOnWarnings.added(ConfirmedSteps.removed(planned, recipe, s), seen.nodes());
-        Plan laidOut = TurnCommandLayout.added(asking, preconditions::timeLimit);
+        Plan warned = ReloadWarnings.added(asking, s, seen.nodes());
+        Plan laidOut = TurnCommandLayout.added(warned, preconditions::timeLimit);
         if (!laidOut.options().commands().isEmpty()) {
             preconditions.hasCommands(laidOut);
         }

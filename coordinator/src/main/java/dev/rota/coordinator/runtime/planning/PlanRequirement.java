@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
 import java.util.List;
 
@@ -49,6 +50,11 @@ public record PlanRequirement(Kind kind, State state, String code, String senten
     /** Whether {@code rota apply} is refused because of it. A plan may be applied while the calendar is closed, and then waits. */
     public boolean refusesApply() {
         return state != State.MET && kind != Kind.CALENDAR;
+    }
+
+    /** Whether something that the plan was made from is known to have changed. */
+    public boolean isStale() {
+        return state == State.UNMET && RefusalCode.STALE_PLAN.matches(code);
     }
 
     /** Whether this plan can never meet it. */

@@ -65,9 +65,6 @@ import java.util.stream.Stream;
 
 /** Selects the planner for a request and gathers the input specific to its operation, from the state and from the agents. */
 public final class PlannerFactory {
-    /** The file name of a module archive on the nodes. */
-    private static final String ARCHIVE = "modules.tar.gz";
-
     private final AgentQueries agentQueries;
     private final CopiedBackups copies;
     private final NeighbourSurveys neighbours;
@@ -400,7 +397,7 @@ public final class PlannerFactory {
             return reload.archive().isEmpty()
                     ? Optional.empty()
                     : Optional.of(new ArtifactRef(
-                            reload.archive(), stored(reload.archive()).sizeBytes(), ARCHIVE));
+                            reload.archive(), stored(reload.archive()).sizeBytes(), Reload.UPLOAD));
         }
 
         private StoredArtifact stored(String sha256) throws Refusal {

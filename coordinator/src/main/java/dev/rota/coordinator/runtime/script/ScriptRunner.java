@@ -6,6 +6,7 @@ import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.CalendarAdmission;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
@@ -486,7 +487,7 @@ public final class ScriptRunner {
     }
 
     private static String badly(RolloutState r) {
-        if (r.status() instanceof RolloutStatus.RolledBack back) {
+        if (r.status() instanceof RolloutStatus.RolledBack back && !RolloutDescriptions.isBackup(r)) {
             return "rollout " + r.id() + " was rolled back by " + back.by();
         }
         return "rollout " + r.id()

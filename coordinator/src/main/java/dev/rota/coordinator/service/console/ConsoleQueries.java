@@ -15,16 +15,18 @@ import dev.rota.coordinator.notes.text.SourceText;
 import dev.rota.coordinator.plan.PlanBasis;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.RolloutState;
-import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.runtime.planning.AdmissionCheck;
+import dev.rota.coordinator.runtime.planning.PlanRequirement;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
 import dev.rota.coordinator.service.view.ApprovalViews;
 import dev.rota.coordinator.service.view.PlanViews;
+import dev.rota.summary.RolloutFacts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -41,13 +43,21 @@ public final class ConsoleQueries {
     private final StateReader state;
     private final ClusterConfig config;
     private final Catalogue catalogue;
+    private final AdmissionCheck admission;
     private final Clock clock;
 
-    public ConsoleQueries(RequestGate gate, StateReader state, ClusterConfig config, Catalogue catalogue, Clock clock) {
+    public ConsoleQueries(
+            RequestGate gate,
+            StateReader state,
+            ClusterConfig config,
+            Catalogue catalogue,
+            AdmissionCheck admission,
+            Clock clock) {
         this.gate = gate;
         this.state = state;
         this.config = config;
         this.catalogue = catalogue;
+        this.admission = admission;
         this.clock = clock;
     }
 
@@ -58,6 +68,7 @@ public final class ConsoleQueries {
             String operation,
             String from,
             String to,
+            String description,
             String mode,
             String state,
             String by,
@@ -66,7 +77,8 @@ public final class ConsoleQueries {
         /** The state of a plan that needs an approval and has none. */
         public static final String UNAPPROVED = "needs approval";
 
-        public static final String WITH_SKIPS = "succeeded with skips";
+        /** The state of a plan that can no longer be applied, because what it was made from has changed. */
+        public static final String STALE = "stale";
     }
 
     /** What a rollout's page needs beside the rollout. Only the newest plans are kept apart from their rollouts. */
@@ -87,10 +99,10 @@ public final class ConsoleQueries {
                         .map(r -> summary(
                                 r.id(),
                                 r.plan(),
-                                r.status() instanceof RolloutStatus.Succeeded
-                                                && !RolloutDescriptions.skips(r).isEmpty()
-                                        ? Summary.WITH_SKIPS
-                                        : r.status().label(),
+                                RolloutFacts.state(
+                                        r.plan().operation().label(),
+                                        r.status().label(),
+                                        !RolloutDescriptions.skips(r).isEmpty()),
                                 r.startedBy(),
                                 r.startedAt(),
                                 Optional.of(Duration.between(
@@ -118,7 +130,10 @@ public final class ConsoleQueries {
                 || (r.plan().cluster().equals(plan.cluster()) && r.startedAt().isAfter(plan.createdAt()));
     }
 
-    private static String state(Plan plan, ApprovalPolicy policy) {
+    private String state(Plan plan, ApprovalPolicy policy) {
+        if (admission.of(plan).stream().anyMatch(PlanRequirement::isStale)) {
+            return Summary.STALE;
+        }
         return ApprovalViews.of(plan, policy)
                         .filter(a -> a.getRequired() && !a.getApproved())
                         .isPresent()
@@ -133,6 +148,7 @@ public final class ConsoleQueries {
                 p.operation().label(),
                 p.from().text(),
                 p.to().text(),
+                RolloutDescriptions.title(p),
                 p.mode().label(),
                 state,
                 by,
@@ -146,7 +162,9 @@ public final class ConsoleQueries {
             return new RolloutContext(
                     PlanViews.plan(r.plan(), false),
                     state.get().plans().containsKey(r.plan().id()),
-                    RemainingTime.of(r, clock.now()));
+                    state.get().calendar().globalPause().isPresent()
+                            ? Optional.empty()
+                            : RemainingTime.of(r, clock.now()));
         });
     }
 
@@ -201,7 +219,7 @@ public final class ConsoleQueries {
      *
      * @param fetch whether the caller may add to the catalogue of the cluster's product
      */
-    public record Offers(boolean reload, boolean backup, boolean fetch) {}
+    public record Offers(boolean reload, boolean reconfigure, boolean backup, boolean fetch) {}
 
     public CompletableFuture<Offers> offers(Identity caller, String cluster) {
         return gate.read(caller, rights -> rights.cluster(cluster), () -> {
@@ -212,6 +230,7 @@ public final class ConsoleQueries {
             Optional<Recipe> recipe = config.recipes().find(product);
             return new Offers(
                     recipe.flatMap(Recipe::modules).isPresent(),
+                    recipe.flatMap(Recipe::configuration).isPresent(),
                     recipe.filter(r -> r.phases().containsKey(Phase.BACKUP)).isPresent(),
                     gate.rights(caller).changesProduct(product));
         });

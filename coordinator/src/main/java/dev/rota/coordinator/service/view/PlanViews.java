@@ -21,6 +21,7 @@ import dev.rota.coordinator.domain.plan.Reversibility;
 import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.Turns;
 import dev.rota.coordinator.explain.RestoreForecast;
+import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.notes.Citation;
 import dev.rota.coordinator.plan.ComposeProject;
 import dev.rota.coordinator.plan.PlannedImages;
@@ -92,9 +93,10 @@ public final class PlanViews {
                                 .build())
                         .toList())
                 .setOperation(p.operation().label())
-                .setRollbackOf(rollbackOf(p))
+                .setDescription(RolloutDescriptions.title(p))
+                .setRollbackOf(p.rollbackOf().orElse(""))
                 .setReplacedData(RestoreForecast.of(p))
-                .setRestores(restores(p))
+                .setRestores(RolloutDescriptions.restoredBackup(p))
                 .setOversight(MonitoringViews.wire(p.monitoringPolicy()))
                 .addAllPausesBefore(p.turns().pausesBefore())
                 .setScope(scope(p))
@@ -355,16 +357,6 @@ public final class PlanViews {
                 .findFirst()
                 .map(PlanViews::reason)
                 .orElseGet(dev.rota.wire.operator.v1.Reason::getDefaultInstance);
-    }
-
-    /** The rollout that a plan rolls back; empty if it is not a rollback. */
-    static String rollbackOf(Plan p) {
-        return p.rollbackOf().orElse("");
-    }
-
-    /** The backup that a plan restores, as its hop and node; empty if it is not a restore. */
-    static String restores(Plan p) {
-        return p.operation() instanceof Operation.Restore r && !p.rejoins() ? r.backup() + " of " + r.node() : "";
     }
 
     private static Batch.Builder batch(Plan.Batch batch) {

@@ -39,12 +39,14 @@ import dev.rota.wire.operator.v1.Rollback;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.TransferProgress;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Builds the responses that describe rollouts. */
 public final class RolloutViews {
@@ -73,8 +75,10 @@ public final class RolloutViews {
                 .setOverheadMs(time.overheadMs())
                 .setRevision(s.revision())
                 .setOperation(p.operation().label())
-                .setRollbackOf(PlanViews.rollbackOf(p))
-                .setRestores(PlanViews.restores(p))
+                .setDescription(RolloutDescriptions.title(p))
+                .setAbortedBy(s.status() instanceof RolloutStatus.Aborted aborted ? aborted.by() : "")
+                .setRollbackOf(p.rollbackOf().orElse(""))
+                .setRestores(RolloutDescriptions.restoredBackup(p))
                 .setScope(PlanViews.scope(p))
                 .addAllRemaining(PlanViews.remaining(p, s::leftOut))
                 .addAllSkipped(RolloutDescriptions.skips(s))
@@ -206,6 +210,9 @@ public final class RolloutViews {
         if (!s.plan().options().selection().includes(node)) {
             return "left out";
         }
+        if (RolloutDescriptions.isBackup(s) && s.plan().operation().keepsNodesInService()) {
+            return backupProgress(s, node);
+        }
         boolean last = s.hop().equals(s.plan().hopOf(s.plan().batches().size()));
         if (last && s.facts().upgraded().contains(node)) {
             return "done";
@@ -216,6 +223,22 @@ public final class RolloutViews {
         boolean keepsItsRelease = s.plan().operation() instanceof Operation.Rollback
                 && !s.plan().member(node).version().equals(s.plan().to());
         return keepsItsRelease ? "left out" : "done";
+    }
+
+    /** A backup of a serving node has no turn, so the node is done when its steps are. */
+    private static String backupProgress(RolloutState s, String node) {
+        Set<Phase> open = s.plan().batches().stream()
+                .flatMap(batch -> batch.lane(node).stream())
+                .flatMap(lane -> lane.steps().stream())
+                .map(Plan.PlannedStep::phase)
+                .collect(Collectors.toCollection(HashSet::new));
+        if (open.isEmpty()) {
+            return "left out";
+        }
+        s.historyOf(node).stream()
+                .filter(step -> step.outcome() == StepReport.Outcome.DONE)
+                .forEach(step -> open.remove(step.phase()));
+        return open.isEmpty() || s.status() instanceof RolloutStatus.Succeeded ? "done" : "waiting";
     }
 
     private static Optional<Rollback> rollback(RolloutState s) {

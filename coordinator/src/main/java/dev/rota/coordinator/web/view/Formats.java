@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.service.console.ConsoleQueries;
 import dev.rota.summary.Durations;
+import dev.rota.summary.RolloutFacts;
 import dev.rota.wire.operator.v1.Availability;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Rollout;
@@ -82,6 +83,11 @@ public final class Formats {
         return operation + " " + (from.equals(to) ? "of " + from : from + " → " + to);
     }
 
+    /** A shared description with the console's arrows. */
+    public static String arrows(String description) {
+        return description.replace(" -> ", " → ");
+    }
+
     /** A message as the start of a paragraph. */
     public static String sentence(String text) {
         return text.isEmpty() ? "" : text.substring(0, 1).toUpperCase(Locale.ROOT) + readable(text.substring(1));
@@ -106,7 +112,9 @@ public final class Formats {
                     "interrupted",
                     "unknown",
                     "stopped",
-                    ConsoleQueries.Summary.WITH_SKIPS,
+                    "incomplete",
+                    RolloutFacts.WITH_SKIPS,
+                    ConsoleQueries.Summary.STALE,
                     ConsoleQueries.Summary.UNAPPROVED -> "warn";
             case "waiting", "not reached", "left out", "planned", "applied" -> "idle";
             default -> "busy";

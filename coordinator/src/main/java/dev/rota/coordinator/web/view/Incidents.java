@@ -1,19 +1,15 @@
 package dev.rota.coordinator.web.view;
 
 import dev.rota.coordinator.domain.NameLists;
-import dev.rota.summary.MetricOutcome;
 import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.StepRecord;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** What went wrong in a rollout, which its final state does not show. */
 public final class Incidents {
-    private static final int MAX_METRIC_ROWS = 50;
-
     private Incidents() {}
 
     /** The steps and gates that did not succeed, even if a retry did; empty if there is none. */
@@ -37,15 +33,5 @@ public final class Incidents {
 
     private static boolean failed(StepRecord step) {
         return !step.getOutcome().equals("done") && !step.getOutcome().equals("running");
-    }
-
-    /** The first results of metric gates, with the failures ahead of the rest. */
-    public static Slice<MetricOutcome> metrics(Rollout rollout) {
-        return Slice.of(
-                MetricOutcome.of(rollout).stream()
-                        .sorted(Comparator.comparing(MetricOutcome::passed))
-                        .toList(),
-                1,
-                MAX_METRIC_ROWS);
     }
 }

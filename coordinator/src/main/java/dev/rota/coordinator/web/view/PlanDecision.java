@@ -1,16 +1,12 @@
 package dev.rota.coordinator.web.view;
 
-import dev.rota.coordinator.domain.NameLists;
-import dev.rota.wire.operator.v1.Batch;
 import dev.rota.wire.operator.v1.Citation;
 import dev.rota.wire.operator.v1.Hop;
-import dev.rota.wire.operator.v1.Lane;
 import dev.rota.wire.operator.v1.ManualStep;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Reason;
 import dev.rota.wire.operator.v1.ReleaseReview;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Selects the evidence that a plan's page shows. */
@@ -41,26 +37,5 @@ public final class PlanDecision {
                         plan.getManualList().stream().map(ManualStep::getCited))
                 .flatMap(cited -> cited)
                 .filter(cited -> cited.getFirstLine() > 0);
-    }
-
-    /** The phases of a batch, after its nodes unless the title names them; its estimate; and any limit on a later rollback. */
-    public static String work(Batch batch) {
-        List<String> nodes = batch.getLanesList().stream().map(Lane::getNode).toList();
-        String names = NameLists.text(nodes);
-        long estimate = batch.getLanesList().stream()
-                .mapToLong(Lane::getEstimateMs)
-                .max()
-                .orElse(0);
-        return (batch.getTitle().endsWith(names) ? "" : names + ": ")
-                + batch.getLanesList().stream()
-                        .flatMap(lane -> lane.getPhasesList().stream())
-                        .distinct()
-                        .collect(Collectors.joining(", "))
-                + (estimate == 0 ? "" : "; " + Formats.elapsed(estimate))
-                + switch (batch.getReversibility()) {
-                    case "with-restore" -> "; a rollback then restores the backup";
-                    case "irreversible" -> "; a rollback is then not possible";
-                    default -> "";
-                };
     }
 }

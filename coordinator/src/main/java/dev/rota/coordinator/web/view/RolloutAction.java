@@ -5,11 +5,15 @@ import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Hold;
+import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyStep;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The answers to a rollout that have a button. The coordinator's explanation decides which of them are offered. */
 public enum RolloutAction {
@@ -70,11 +74,14 @@ public enum RolloutAction {
                     .setCommand("rota rollouts finalize " + rollout.getId())
                     .build());
         }
+        if (rollout.hasHold()) {
+            // The adviser's ranking arrives later and may change, which must not move a button under the pointer.
+            answers.sort(Comparator.comparingInt(RolloutAction::place).thenComparing(Answer::getName));
+        }
         // The rollout's own controls always have a button. The Recover page has the other secondary remedies.
         return answers.stream()
                 .filter(answer -> !answer.getRemedy().getSecondary()
-                        || answer.getRemedy().getStepsList().stream()
-                                .allMatch(step -> step.hasControl() || step.hasAdoptRecipe()))
+                        || answer.getRemedy().getStepsList().stream().allMatch(RolloutAction::controlsRollout))
                 .map(answer -> of(rollout, answer, admin))
                 .toList();
     }
@@ -84,17 +91,38 @@ public enum RolloutAction {
             return new Action(
                     "Open calendar", answer.getEffect(), answer.getCommand(), "/calendar", Action.Kind.LINK, "");
         }
-        return Arrays.stream(values())
-                .filter(a -> a.answerName().equals(answer.getName()))
-                .filter(a -> !answer.hasRemedy() || answer.getCommand().startsWith("rota rollouts "))
+        return named(answer)
+                .filter(a -> !answer.hasRemedy() || isOneRequest(answer.getRemedy()))
                 .filter(a -> admin || !a.needsAdmin(rollout))
-                .findFirst()
                 .map(a -> new Action(
                         a.label, answer.getEffect(), answer.getCommand(), a.href(rollout), a.kind, holdId(rollout)))
                 .orElseGet(() ->
                         answer.hasRemedy() && (admin || !answer.getRemedy().getNeedsAdmin())
                                 ? RemedyActions.offer(rollout.getCluster(), answer.getRemedy())
                                 : Action.commandOnly(answer));
+    }
+
+    private static Optional<RolloutAction> named(Answer answer) {
+        return Arrays.stream(values())
+                .filter(action -> action.answerName().equals(answer.getName()))
+                .findFirst();
+    }
+
+    private static int place(Answer answer) {
+        return named(answer).map(RolloutAction::ordinal).orElse(values().length);
+    }
+
+    private static boolean controlsRollout(RemedyStep step) {
+        return step.hasControl() || step.hasAdoptRecipe();
+    }
+
+    /** Whether a single request to the rollout does all that the remedy promises. */
+    private static boolean isOneRequest(Remedy remedy) {
+        boolean rollsBackInPart = remedy.getPartial() && remedy.getKind().equals("rollback");
+        if (remedy.getStepsCount() != 1 || rollsBackInPart) {
+            return false;
+        }
+        return controlsRollout(remedy.getSteps(0)) || remedy.getSteps(0).hasFinalize();
     }
 
     /** Differs from one hold to the next; empty without a hold. */

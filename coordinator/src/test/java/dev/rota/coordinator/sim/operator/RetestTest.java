@@ -117,8 +117,8 @@ class RetestTest {
                 assertThat(n.rollout()).isEqualTo("shop-1");
                 assertThat(n.command()).isEqualTo("rota rollback shop --of shop-1");
                 assertThat(n.sentence())
-                        .contains("'checkout' fails on n1, n2", "the module reload of shop")
-                        .doesNotContain("cart");
+                        .contains("'checkout' fails on n1, n2", "after the reload of cart from ")
+                        .doesNotContain("the cart is empty");
             });
             assertThat(alarms(s))
                     .singleElement()

@@ -2,7 +2,8 @@ package dev.rota.coordinator.web.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rota.summary.MetricOutcome;
+import dev.rota.summary.RolloutFacts;
+import dev.rota.summary.Section;
 import dev.rota.wire.operator.v1.NodeProgress;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.Map;
@@ -31,8 +32,9 @@ class IncidentsTest {
 
         assertThat(Incidents.failures(rollout.build()))
                 .isEqualTo("n2: start failed; n2: metrics gate failed and was skipped by ada");
-        assertThat(Incidents.metrics(rollout.build()).items())
-                .extracting(MetricOutcome::result)
+        assertThat(RolloutFacts.results(rollout.build()))
+                .flatExtracting(Section::rows)
+                .extracting(row -> row.cells().get(2))
                 .containsExactly("failed, skipped by ada", "passed");
     }
 }

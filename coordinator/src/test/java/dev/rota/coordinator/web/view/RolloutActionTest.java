@@ -3,6 +3,7 @@ package dev.rota.coordinator.web.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.Remedy;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutControl;
 import java.util.List;
@@ -55,5 +56,41 @@ class RolloutActionTest {
         rollout.getHoldBuilder().getSinceBuilder().setSeconds(2);
 
         assertThat(RolloutAction.holdId(rollout.build())).isNotEmpty().isNotEqualTo(first);
+    }
+
+    @Test
+    void theButtonsOfAHoldKeepTheirPlacesWhateverTheRanking() {
+        Rollout.Builder held = Rollout.newBuilder().setId("chat-1");
+        held.getHoldBuilder().setCode("STEP_FAILED");
+
+        for (List<String> ranking : List.of(List.of("retry", "rollback", "abort"), List.of("abort", "rollback", "retry"))) {
+            Explanation.Builder why = Explanation.newBuilder();
+            ranking.forEach(name -> why.addAnswersBuilder().setName(name));
+
+            assertThat(RolloutAction.offered(held.build(), why.build(), true))
+                    .extracting(Action::label)
+                    .containsExactly("Retry", "Roll back", "Abort");
+        }
+    }
+
+    @Test
+    void theStepsOfARemedyDecideWhereItsButtonLeads() {
+        Rollout rollout = Rollout.newBuilder().setId("chat-1").setCluster("chat").build();
+        Explanation.Builder why = Explanation.newBuilder();
+        Remedy.Builder remedy = why.addAnswersBuilder()
+                .setName("rollback")
+                .setCommand("any text")
+                .getRemedyBuilder()
+                .setName("rollback")
+                .setKind("rollback");
+        remedy.addStepsBuilder().getControlBuilder().setRollout("chat-1");
+        assertThat(RolloutAction.offered(rollout, why.build(), true))
+                .extracting(Action::href)
+                .containsExactly("/rollouts/chat-1/rollback");
+
+        remedy.setPartial(true);
+        assertThat(RolloutAction.offered(rollout, why.build(), true))
+                .extracting(Action::href)
+                .containsExactly("/clusters/chat/recover?choose=rollback");
     }
 }
