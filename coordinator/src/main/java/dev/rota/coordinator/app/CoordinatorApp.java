@@ -286,7 +286,7 @@ public final class CoordinatorApp implements AutoCloseable {
                 new RemedyService(new RemedyContext(gate, api, state, c.config(), Optional.of(audit.trail()), c::delay, c.clock())),
                 sources,
                 audit.service(gate),
-                new ConsoleQueries(gate, state, c.config(), peers.catalogue(), c.clock()),
+                new ConsoleQueries(gate, state, c.config(), peers.catalogue(), c.admission(), c.clock()),
                 new SessionService(gate, state, c.proposer(), c.members(), c.clock()),
                 provider,
                 audit.trail(),
