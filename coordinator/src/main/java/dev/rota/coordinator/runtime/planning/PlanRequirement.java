@@ -1,6 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.explain.WaitExplanation.Answer;
 import java.util.List;
 
@@ -54,7 +53,7 @@ public record PlanRequirement(Kind kind, State state, String code, String senten
 
     /** Whether something that the plan was made from is known to have changed. */
     public boolean isStale() {
-        return state == State.UNMET && RefusalCode.STALE_PLAN.matches(code);
+        return state == State.UNMET && needsNewPlan();
     }
 
     /** Whether this plan can never meet it. */
