@@ -104,7 +104,7 @@ class ConsoleOperationsIT {
     }
 
     private void assertFailedAsABackup(String headline) throws IOException, InterruptedException {
-        assertThat(browser.text("#heading, #progress, #timeline, #facts")).as(headline).doesNotContain("rolled");
+        assertThat(browser.text("main")).containsIgnoringCase(headline).doesNotContain("rolled");
         assertThat(run("rollouts", "show", "shop")).contains(" failed\n").doesNotContain("rolled");
         assertThat(Json.text(scene.rollout(), "state")).as("the documented state").isEqualTo("rolled-back");
     }

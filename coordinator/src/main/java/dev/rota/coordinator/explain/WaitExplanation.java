@@ -226,6 +226,9 @@ public record WaitExplanation(
     }
 
     private static String rolledBack(RolloutState s, RolloutStatus.RolledBack r) {
+        if (RolloutDescriptions.isBackup(s)) {
+            return "the rollout has ended; " + RolloutDescriptions.failedBackup(s);
+        }
         String nodes = NameLists.text(s.rollbacks().keySet());
         String upgraded = s.facts().upgraded().stream()
                 .map(n -> NodeRollbackSteps.obstacle(s, n)
