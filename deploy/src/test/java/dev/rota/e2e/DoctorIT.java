@@ -122,7 +122,7 @@ class DoctorIT {
                 .atMost(Scene.LONG)
                 .pollInterval(Duration.ofMillis(500))
                 .until(() -> doctor().equals(List.of("DRIFT n3")));
-        assertThat(scene.rota().rota("status").output()).contains("DRIFT: 1 node differs");
+        assertThat(scene.rota().rota("status").output()).contains("needs an operator", "DRIFT: ");
         assertThat(scene.rota().rota("nodes", scene.cluster()).output()).contains("DRIFT: runs another artifact");
         Outcome refused = scene.rota().rota("plan", scene.cluster(), "--to", "1.2");
         assertThat(refused.exit()).isEqualTo(Scene.REFUSED);

@@ -135,7 +135,7 @@ class PlanPageTest {
 
     private static Message.Builder fill(Message.Builder b) {
         for (FieldDescriptor f : b.getDescriptorForType().getFields()) {
-            if (f.getName().equals("remedy")) {
+            if (f.getName().equals("remedy") || f.getName().equals("run_control")) {
                 continue;
             }
             Object value = f.getJavaType() == FieldDescriptor.JavaType.MESSAGE

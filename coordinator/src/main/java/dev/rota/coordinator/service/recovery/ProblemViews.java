@@ -67,16 +67,24 @@ public final class ProblemViews {
         List<Problem> own = problems.stream()
                 .filter(p -> why.getNode().isEmpty() || p.getNode().equals(why.getNode()) || (p.getNode().isEmpty() && !p.getUpkeep()))
                 .toList();
-        Explanation.Builder b = why.toBuilder();
-        if (!own.isEmpty() && why.getCode().isEmpty()) {
+        Explanation.Builder b = why.toBuilder().clearEvidence();
+        boolean namesCause = !own.isEmpty() && why.getCode().isEmpty();
+        if (namesCause) {
             Problem first = own.get(0);
             b.setCode(first.getCode()).setNode(first.getNode().isEmpty() ? why.getNode() : first.getNode()).clearOutcome()
                     .setCause(first.getSentence()).setWaitingFor(Awaited.operator(first.getSentence()).sentence());
             b.addAnswersBuilder().setName("doctor").setEffect("list the problems, each with its advice").setCommand("rota doctor " + first.getCluster());
         }
-        return b.clearEvidence()
-                .addAllEvidence(own.stream().map(p -> p.getSentence() + (p.getAdvice().isEmpty() || p.getRemediesCount() > 0 ? "" : "; " + p.getAdvice())).toList())
-                .addAllEvidence(why.getEvidenceList())
-                .build();
+        for (Problem p : own) {
+            boolean isCause = namesCause && p.equals(own.get(0));
+            boolean answersHaveAdvice = best(p.getRemediesList()).isPresent();
+            String line = Stream.of(isCause ? "" : p.getCode() + ": " + p.getSentence(), answersHaveAdvice ? "" : p.getAdvice())
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining("; "));
+            if (!line.isEmpty()) {
+                b.addEvidence(line);
+            }
+        }
+        return b.addAllEvidence(why.getEvidenceList()).build();
     }
 }

@@ -41,7 +41,7 @@ public record Attention(String tone, String title, String text, String href, Str
                 .forEach(plan -> all.add(new Attention(
                         "warn",
                         "A plan for " + plan.cluster() + " needs approval",
-                        Formats.change(plan.operation(), plan.from(), plan.to()) + ", planned by " + plan.by(),
+                        Formats.arrows(plan.description()) + ", planned by " + plan.by(),
                         Links.plan(plan.id()),
                         "rota plan approve " + Formats.shortId(plan.id()))));
         upkeep.addAll(others);
@@ -68,7 +68,7 @@ public record Attention(String tone, String title, String text, String href, Str
         return Optional.of(new Attention(
                 urgent ? "bad" : "warn",
                 ofRollout ? rollout + " is " + c.getActiveRolloutState() : "Recover " + c.getName(),
-                String.join("\n", Lists.transform(lines, Formats::sentence)).strip(),
+                String.join("\n", lines).strip(),
                 ofRollout ? Links.rollout(rollout) : Links.recovery(c.getName(), ""),
                 c.hasRemedy() ? c.getRemedy().getCommand() : overview));
     }

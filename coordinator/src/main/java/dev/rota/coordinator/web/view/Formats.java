@@ -80,11 +80,6 @@ public final class Formats {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
-    /** Such as {@code upgrade 1.0 → 1.1}. */
-    public static String change(String operation, String from, String to) {
-        return operation + " " + (from.equals(to) ? "of " + from : from + " → " + to);
-    }
-
     /** A shared description with the console's arrows. */
     public static String arrows(String description) {
         return description.replace(" -> ", " → ");

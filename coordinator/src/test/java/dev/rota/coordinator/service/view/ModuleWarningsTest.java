@@ -106,8 +106,8 @@ class ModuleWarningsTest {
     void whyHasBothWaysForTheClusterAndForTheRollout() {
         abortedHalfway();
 
-        assertThat(commands(why("chat"))).contains(COMPLETE, ROLL_BACK);
-        assertThat(why("chat").getEvidenceList()).anyMatch(e -> e.contains("n2, n3 aaaa; n1 bbbb"));
+        assertThat(why("chat").getProblemsList())
+                .anySatisfy(p -> assertThat(p.getSentence() + p.getAdvice()).contains("n2, n3 aaaa; n1 bbbb", COMPLETE, ROLL_BACK));
         assertThat(why("r1").getCode()).isEqualTo("MODULES_DIFFER");
         assertThat(why("r1").getWaitingFor()).startsWith("an operator");
         assertThat(commands(why("r1"))).containsExactly(COMPLETE, ROLL_BACK);
@@ -159,9 +159,7 @@ class ModuleWarningsTest {
         commit();
 
         assertThat(status().getStale()).isEqualTo(1);
-        assertThat(why("chat").getEvidenceList())
-                .anyMatch(e -> e.startsWith(
-                        "n1: its agent is not connected; it is unknown whether n1 runs the installed code of carts"));
+        assertThat(why("chat").getCause()).startsWith("it is unknown whether n1 runs the installed code of carts");
         assertThat(why("r1").getCode()).isEqualTo("STALE_MODULES");
         assertThat(doctor())
                 .filteredOn(p -> p.getNode().equals("n1"))

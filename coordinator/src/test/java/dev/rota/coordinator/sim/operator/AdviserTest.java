@@ -33,7 +33,7 @@ class AdviserTest {
             downgrade restore                  | fail start FAILS_BEFORE_EFFECT; up; settle                      | degraded | retry rollback abort
             full-stop migrate restore          | fail migrate HALF_DONE; up; settle                              | down     | retry restore abort
             full-stop migrate                  | fail migrate HALF_DONE; up; settle                              | down     | retry abort
-            downgrade restore breaks-old-nodes | up; settle                                                      | degraded | finish restore retry skip waive-evidence abort
+            downgrade restore breaks-old-nodes | up; settle                                                      | degraded | finish restore retry skip abort waive-evidence
             downgrade restore                  | up; settle; crash n2                                            | degraded | restart manual-n2 downgrade
             join                               | crash n2                                                        | degraded | manual-n2 rejoin-n2
             downgrade                          | up --nodes n1; settle                                           | serving  | finish downgrade

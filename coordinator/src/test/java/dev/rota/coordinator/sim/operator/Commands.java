@@ -148,7 +148,7 @@ final class Commands {
                                 ExplainRequest.newBuilder().setSubject(subject).build()));
         return Stream.of(
                         e.getAnswersList().stream().map(Answer::getCommand),
-                        Stream.of(e.getWaitingFor()),
+                        Stream.of(e.getWaitingFor(), e.getCode()),
                         e.getEvidenceList().stream())
                 .flatMap(lines -> lines)
                 .collect(Collectors.joining("\n"));

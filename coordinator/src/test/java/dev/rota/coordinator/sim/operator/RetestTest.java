@@ -15,7 +15,6 @@ import dev.rota.wire.agent.v1.LoggedError;
 import dev.rota.wire.agent.v1.SmokeResults;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
-import dev.rota.wire.operator.v1.Diagnosis;
 import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.ListNodesRequest;
 import dev.rota.wire.operator.v1.Node;
@@ -26,7 +25,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -125,7 +123,7 @@ class RetestTest {
                     .asString()
                     .startsWith("SMOKE_FAILED: ")
                     .contains("the cart is empty", "shop-1", "rota rollback shop");
-            assertThat(s.output("rota why shop")).contains("2 of 3 nodes to be repaired", "rota rollback shop");
+            assertThat(s.output("rota why shop")).contains("n1 fails", "n2 fails", "rota rollback shop");
             assertThat(problems(s)).hasSize(2).allSatisfy(p -> {
                 assertThat(p.getRollout()).isEqualTo("shop-1");
                 assertThat(p.getAdvice()).contains("rota rollback shop");
@@ -146,10 +144,10 @@ class RetestTest {
     void theConsoleShowsAnAlarmOnItsOverviewAndAtItsNode() {
         afterReload(s -> {
             s.run("fail-smoke n2", "sleep 140");
-            assertThat(Attention.of(status(s), Map.of(), List.of(), Diagnosis.getDefaultInstance()))
+            assertThat(Attention.of(status(s), List.of(), List.of()))
                     .singleElement()
                     .satisfies(
-                            item -> assertThat(item.text()).contains("'checkout' fails on n2", "rota rollback shop"));
+                            item -> assertThat(item.text()).contains("n2 fails the smoke test 'checkout'", "rota rollback shop"));
             NodeList nodes = Futures.unchecked(() -> new Client(s.world())
                     .call(
                             "ListNodes",

@@ -95,6 +95,6 @@ class RollbackTrialTest {
                         + " --apply\nsettle\nrota rollouts abort shop\nsettle\nrota doctor\nsleep 1");
 
         assertThat(trace.substring(trace.indexOf("$ rota doctor"), trace.indexOf("# sleep 1")))
-                .contains("shop-2 did not finish restoring the backups", "rota rollback shop");
+                .contains("shop-2 did not finish restoring the backups", "rota recover shop --choose restart");
     }
 }
