@@ -29,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class EjabberdUnattendedIT {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
 
-    /** Enough for a restart with the default watch of each node. Openings that touch would be merged. */
-    private static final Duration OPENING = Duration.ofMinutes(6);
+    /** Enough for a restart with the default watch of each node, and the reserve for its rollback. Openings that touch would be merged. */
+    private static final Duration OPENING = Duration.ofSeconds(510);
 
     private static final Duration GAP = Duration.ofSeconds(10);
 
@@ -73,7 +73,7 @@ class EjabberdUnattendedIT {
             hosts.sh(node, "dpkg --install " + shared);
             hosts.sh(node, hosts.sh("c1", "rota tokens create --cluster chat 2>/dev/null"));
         }
-        await().atMost(Scene.LONG)
+        await().atMost(OPENING)
                 .until(() -> hosts.run("c1", "rota doctor").output().contains("No problems found"));
         // It needs no review, so the first run would install it and use two openings.
         hosts.sh("c1", "rota releases check; rota releases withdraw ejabberd 23.04 --reason 'only restarts fit'");
@@ -101,7 +101,7 @@ class EjabberdUnattendedIT {
     private static JsonObject awaitSuccess(SystemdHosts hosts, String run) throws IOException, InterruptedException {
         await(run)
                 .atMost(OPENING.multipliedBy(2))
-                .pollInterval(Duration.ofSeconds(15))
+                .pollInterval(Duration.ofSeconds(5))
                 .until(() -> hosts.run("c1", "rota run show " + run + " | head -1 | grep -E 'succeeded|stopped|held'")
                                 .exit()
                         == 0);
@@ -113,6 +113,6 @@ class EjabberdUnattendedIT {
     private static void assertPassedOver(JsonObject run) {
         assertThat(Json.objects(run, "steps").stream().map(step -> Json.text(step, "state")))
                 .containsExactly("done", "skipped");
-        assertThat(Json.objects(run, "steps").get(1).toString()).contains("rota releases review ejabberd 24.12");
+        assertThat(Json.objects(run, "steps").get(1).toString()).contains("release 24.12 waits");
     }
 }

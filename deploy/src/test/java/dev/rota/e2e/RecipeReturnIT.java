@@ -41,7 +41,7 @@ class RecipeReturnIT {
 
             assertThat(guide.sh("state")).isNotEmpty().isEqualTo(before);
             guide.sh("verify");
-            assertThat(guide.on(STORE, "rota backup " + CLUSTER + " --yes --stable 0s")).doesNotContain("not copied");
+            assertThat(guide.on(STORE, "rota backup " + CLUSTER + " --yes")).doesNotContain("not copied");
         }
     }
 
@@ -69,6 +69,7 @@ class RecipeReturnIT {
             guide.on(node, guide.on(STORE, "rota tokens create --cluster " + CLUSTER + " 2>/dev/null") + " \"${join_options[@]}\"");
             guide.awaitNode(STORE, node);
         }
+        guide.on(STORE, "echo 'clusters: {" + CLUSTER + ": {defaults: {stable: 0s}}}' >> /etc/rota/coordinator.yaml");
         guide.setUpCopies(STORE, CLUSTER, false);
         return guide;
     }

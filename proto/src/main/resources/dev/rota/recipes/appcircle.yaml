@@ -149,6 +149,7 @@ phases:
     do:
       - title: save the volumes of the containers
         run: [sh, "${script.volumes}", take, "${snapshot}", "${saved}/volumes", ""]
+        env: {ROTA_RESTORE: "${hop.restore}", ROTA_ENGINE: "${engine}", ROTA_PROJECT: "${project}"}
       - title: archive projects and volumes
         archive: {paths: ["${root}/projects", "${root}/ac-self-hosted.sh", "${saved}/volumes"], to: "${backup.dir}/appcircle.tar.zst"}
       - remove: {paths: ["${saved}/volumes"]}

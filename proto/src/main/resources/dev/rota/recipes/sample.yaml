@@ -126,6 +126,7 @@ rollback:
         remove: {paths: ["${root}/restored"]}
 setup:
   list: {run: [printf, '%s\n', "release=${root}", "file=${root}/node.properties", "data=${root}/data", "directory=${root}/run", "directory=${root}/log"]}
+  prepare: {run: [touch, "${root}/data/store.log"]}
 modules:
   list:
     http: {post: "${url}/admin/modules/list", body: "names=${module.names}\nartifact=${artifact.file}"}

@@ -115,6 +115,7 @@ record HostPreparation(SetupCopies repository, SetupCopy copy, PrintWriter out) 
             installPackages();
             HostUsers.addToGroups(copy.list());
             HostUsers.adapt(copy.list(), copy.tree());
+            HostUsers.ownHomes(copy.list(), copy.tree());
             restoreRelease(scratch.resolve("release"));
             restoreFiles(true);
             removeDisabledLinks();

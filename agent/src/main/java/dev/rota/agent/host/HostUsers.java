@@ -1,5 +1,7 @@
 package dev.rota.agent.host;
 
+import dev.rota.agent.copy.NodeSetup;
+
 import dev.rota.agent.copy.HostCommands;
 import dev.rota.agent.copy.SetupList;
 import dev.rota.agent.copy.SetupList.Item;
@@ -43,6 +45,18 @@ final class HostUsers {
                         "--gid=" + gids.getOrDefault(gid, gid),
                         "--home-dir=" + user.get(5),
                         "--shell=" + user.get(6));
+            }
+        }
+    }
+
+    /** A package gives its user a home only if it has created that user itself. */
+    static void ownHomes(SetupList list, Path tree) throws IOException {
+        for (List<String> user : entries(list.get(Item.USER))) {
+            Path home = Path.of(user.get(5));
+            Path copy = NodeSetup.below(tree, home);
+            boolean isRoots = Files.isDirectory(home, LinkOption.NOFOLLOW_LINKS) && Files.getAttribute(home, "unix:uid").equals(0);
+            if (isRoots && Files.isDirectory(copy, LinkOption.NOFOLLOW_LINKS)) {
+                FileTrees.chown(home, (int) Files.getAttribute(copy, "unix:uid"), (int) Files.getAttribute(copy, "unix:gid"));
             }
         }
     }

@@ -10,6 +10,10 @@ if [ "$verb" = inventory ]; then
 elif [ "$verb" = take ]; then
   umask 077
   rm -rf "${directory:?}" && mkdir -p "$directory" || exit 1
+  # Before the restore of a replaced host, there is nothing to save.
+  if [ -n "${ROTA_RESTORE:-}" ] && volumes=$("${ROTA_ENGINE:-$(command -v docker || command -v podman)}" volume ls --quiet); then
+    printf '%s\n' "$volumes" | grep -q "^${ROTA_PROJECT}_" || exit 0
+  fi
   [ -z "$program" ] || exec "$program" take "$directory"
 elif [ -n "$program" ]; then
   exec "$program" restore "$directory"

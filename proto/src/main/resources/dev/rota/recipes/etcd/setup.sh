@@ -131,6 +131,7 @@ from_peers() {
 
 # The data gets its name when it is complete, so a directory "member" is never replaced here.
 restore() {
+  ! in_compose || compose stop # creates the container, whose mounts are needed
   host_data=$(on_host "$data")
   if [ ! -e "$host_data/member" ]; then
     own_urls=$(cat "$ROTA_STATE/own-urls") new=$data/rota-new host_new=$host_data/rota-new owner=${ROTA_USER:-$(id -u)}

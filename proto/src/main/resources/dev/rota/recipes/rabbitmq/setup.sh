@@ -37,6 +37,7 @@ prepare() {
 }
 
 restore() {
+  ! in_compose || compose stop # creates the container, whose mounts are needed
   [ -s "$ROTA_STATE/peers" ] || [ -f "$pending/definitions.json" ] || fail "the copy has no definitions of this node"
   [ -s "$ROTA_STATE/peers" ] || definitions=$pending/definitions.json
   place='one-off --service-ports --use-aliases'

@@ -2,6 +2,7 @@ package dev.rota.agent.action.compose;
 
 import static dev.rota.agent.action.compose.host.ServiceRecords.LAST_IMAGES;
 import static dev.rota.agent.action.compose.host.ServiceRecords.STARTED;
+import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
 import static dev.rota.agent.action.compose.rule.ServiceSets.only;
 
 import dev.rota.agent.action.api.Deadline;
@@ -30,8 +31,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What another host needs to create a service's containers: the project's files, and records that make it look as if the operator had
- * run {@code docker compose down} and pruned the images. A restore then creates the containers as they were.
+ * What another host needs to create a service's containers: the project's files, and records that make it look as if Rota had stopped
+ * it, and the operator had then run {@code docker compose down} and pruned the images. The next rollout creates the containers as they were.
  *
  * @param files the Compose files, and the files and read-only directories that the containers get from the host
  * @param data the directories that the containers write to
@@ -67,7 +68,9 @@ public record ProjectSetup(List<Path> files, List<Path> data, List<Path> volumes
             }
         }
         Set<String> services = only(service.stopped(), service.servicesWithContainer());
-        records.put(own.path(STARTED), String.join("\n", only(service.activeServices(), services)) + "\n");
+        String running = String.join("\n", only(service.activeServices(), services)) + "\n";
+        records.put(own.path(STARTED), running);
+        records.put(own.path(STOPPED), running);
         records.put(own.path(LAST_IMAGES), images(service, services));
         Set<String> others = new TreeSet<>(service.activeServices());
         others.removeAll(services);

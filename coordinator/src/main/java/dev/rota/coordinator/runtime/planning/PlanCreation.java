@@ -1,5 +1,7 @@
 package dev.rota.coordinator.runtime.planning;
 
+import dev.rota.coordinator.domain.plan.Operation;
+
 import dev.rota.contract.protocol.OperationKind;
 import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.version.Version;
@@ -239,6 +241,10 @@ public final class PlanCreation {
         ClusterChecks checks = config.checks(cluster.name());
         Instant now = clock.now();
         Map<String, Version> recorded = new TreeMap<>();
+        // A backup records no node, and may be all that a lost host's cluster has had.
+        s.inOrder().stream()
+                .filter(r -> r.plan().cluster().equals(cluster.name()) && r.plan().operation() instanceof Operation.Backup)
+                .forEach(r -> r.plan().members().forEach(member -> recorded.put(member.node(), member.version())));
         cluster.nodeNames()
                 .forEach(n -> Optional.ofNullable(s.clusterFacts().recorded().get(n))
                         .ifPresent(r -> recorded.put(n, r.version())));

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.service.node;
 
+import dev.rota.coordinator.domain.Mode;
+
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.text.Text;
@@ -135,7 +137,7 @@ public final class NodeReturnService {
                 return stopped("its copy was not restored, because data has survived: "
                         + Text.prefix(q.getSurvived(), 500) + ". Start the product on it; otherwise " + preview);
             } else if (alone && startRestores) {
-                request.setRestart(true);
+                request.setRestart(true).addNodes(node).setMode(Mode.FULL_STOP.label());
             } else if (alone) {
                 request.setRestoreNode(node).setRestoreBackup(q.getSnapshot()).setAcceptLoss(true);
             } else if (seen.values().stream().noneMatch(NodeObservation::healthy)) {
