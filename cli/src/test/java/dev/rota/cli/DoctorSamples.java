@@ -61,6 +61,7 @@ public final class DoctorSamples {
                                 .setActiveRollout("")
                                 .setActiveRolloutState("")
                                 .setDrifting(1)
+.addProblems(Problem.newBuilder().setCluster("chat").setCode("DRAINED").setSentence("n2 was drained and not returned to service").setAdvice("rota doctor chat --fix")).addProblems(Problem.newBuilder().setCluster("chat").setCode("DRIFT").setSentence("n1 runs another artifact").setAdvice("correct the node"))
                                 .setLeftOver(2)
                                 .setMixedSince(Samples.at(-7_200_000))
                                 .setMixedLimitMs(86_400_000))

@@ -1,5 +1,7 @@
 package dev.rota.cli;
 
+import dev.rota.wire.operator.v1.Problem;
+
 import dev.rota.wire.operator.v1.FailurePolicy;
 import dev.rota.wire.operator.v1.NodeList;
 import dev.rota.wire.operator.v1.NodeModule;
@@ -136,7 +138,7 @@ public final class ModuleSamples {
     public static Status stale() {
         Status status = Samples.status();
         return status.toBuilder()
-                .setClusters(0, status.getClusters(0).toBuilder().setStale(1))
+                .setClusters(0, status.getClusters(0).toBuilder().setStale(1).addProblems(Problem.newBuilder().setCluster("chat").setCode("STALE_MODULES").setSentence("n3 may not run the installed mod_ping").setAdvice("rota reload chat --modules mod_ping")))
                 .build();
     }
 
@@ -150,7 +152,7 @@ public final class ModuleSamples {
                                 .clearActiveRollout()
                                 .clearActiveRolloutState()
                                 .setConnected(2)
-                                .setStale(1)
+.setStale(1).addProblems(Problem.newBuilder().setCluster("chat").setCode("MODULES_DIFFER").setSentence("since reload chat-7 the nodes run different versions of mod_ping").setAdvice("rota reload chat --from chat-7")).addProblems(Problem.newBuilder().setCluster("chat").setCode("STALE_MODULES").setSentence("n3 may not run the installed mod_ping").setAdvice("rota reload chat --from chat-7"))
                                 .addAlarms(
                                         "MODULES_DIFFER: since reload chat-7 the nodes run different versions of mod_ping (n2"
                                                 + " 0f343b093112; n1 9e107d9d372b); 'rota doctor chat' shows how to complete it or roll it back")

@@ -7,6 +7,8 @@ import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.wire.operator.v1.Explanation;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import dev.rota.wire.operator.v1.Problem;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.wire.operator.v1.Remedy;
