@@ -22,6 +22,9 @@ import org.jsoup.nodes.Document;
 import org.junit.jupiter.api.Test;
 
 class PlanPageTest {
+    /** The fields of an answer that those for a plan do not have. */
+    private static final Set<String> NOT_IN_PLANS = Set.of("remedy", "run_control");
+
     /** These have pages or commands of their own, so a plan's page only has to show that they exist. */
     private static final Set<String> SUMMARIZED = Set.of("rehearsal", "review");
 
@@ -135,7 +138,7 @@ class PlanPageTest {
 
     private static Message.Builder fill(Message.Builder b) {
         for (FieldDescriptor f : b.getDescriptorForType().getFields()) {
-            if (f.getName().equals("remedy") || f.getName().equals("run_control")) {
+            if (NOT_IN_PLANS.contains(f.getName())) {
                 continue;
             }
             Object value = f.getJavaType() == FieldDescriptor.JavaType.MESSAGE
@@ -171,8 +174,7 @@ class PlanPageTest {
     private static void variants(Message m, String prefix, BiConsumer<String, Message> to) {
         for (FieldDescriptor f : m.getDescriptorForType().getFields()) {
             String path = prefix + f.getName();
-            // The answers for a plan have no remedy.
-            if (f.getName().equals("remedy") || (f.isRepeated() && m.getRepeatedFieldCount(f) == 0)) {
+            if (NOT_IN_PLANS.contains(f.getName()) || (f.isRepeated() && m.getRepeatedFieldCount(f) == 0)) {
                 continue;
             }
             Object value = f.isRepeated() ? m.getRepeatedField(f, 0) : m.getField(f);

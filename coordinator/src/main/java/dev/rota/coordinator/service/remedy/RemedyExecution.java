@@ -1,5 +1,7 @@
 package dev.rota.coordinator.service.remedy;
 
+import java.util.Comparator;
+
 import dev.rota.wire.operator.v1.RemedyProgress;
 import dev.rota.wire.operator.v1.TakeRemedyRequest;
 
@@ -95,9 +97,11 @@ final class RemedyExecution {
         Remedy shown = request.getRemedy();
         Remedy now = Stream.of(advice.getRemediesList(), advice.getRollbacksList(), List.of(advice.getUndo()))
                 .flatMap(List::stream)
-                .filter(r -> r.getStepsCount() > 0 && RemedyGoal.sameTerms(r, shown))
+                .filter(r -> r.getStepsCount() > 0 && r.getName().equals(shown.getName()))
+                // Nobody has read the terms of an unattended choice, and those of a running rollout keep changing.
+                .filter(r -> RemedyGoal.sameTerms(r, shown) || !request.getAttended())
                 .filter(r -> !r.hasPrecondition() || shown.getPrecondition().getBlocks() || r.getPrecondition().equals(shown.getPrecondition()))
-                .findFirst()
+                .min(Comparator.comparing(r -> !RemedyGoal.sameTerms(r, shown)))
                 .orElseThrow(() -> new Refusal(Refusal.Kind.REFUSED, RefusalCode.NOT_NOW,
                         request.getCluster() + " has changed since this was shown, so nothing was done"));
         if (now.getPrecondition().getBlocks()) {
