@@ -1,7 +1,5 @@
 package dev.rota.cli;
 
-import dev.rota.wire.operator.v1.Problem;
-
 import dev.rota.wire.operator.v1.FailurePolicy;
 import dev.rota.wire.operator.v1.NodeList;
 import dev.rota.wire.operator.v1.NodeModule;
@@ -9,6 +7,7 @@ import dev.rota.wire.operator.v1.NodeModuleList;
 import dev.rota.wire.operator.v1.NodeReload;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.PlannedModule;
+import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.ReloadedModule;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.Status;
@@ -138,7 +137,15 @@ public final class ModuleSamples {
     public static Status stale() {
         Status status = Samples.status();
         return status.toBuilder()
-                .setClusters(0, status.getClusters(0).toBuilder().setStale(1).addProblems(Problem.newBuilder().setCluster("chat").setCode("STALE_MODULES").setSentence("n3 may not run the installed mod_ping").setAdvice("rota reload chat --modules mod_ping")))
+                .setClusters(
+                        0,
+                        status.getClusters(0).toBuilder()
+                                .setStale(1)
+                                .addProblems(Problem.newBuilder()
+                                        .setCluster("chat")
+                                        .setCode("STALE_MODULES")
+                                        .setSentence("n3 may not run the installed mod_ping")
+                                        .setAdvice("rota reload chat --modules mod_ping")))
                 .build();
     }
 
@@ -152,7 +159,17 @@ public final class ModuleSamples {
                                 .clearActiveRollout()
                                 .clearActiveRolloutState()
                                 .setConnected(2)
-.setStale(1).addProblems(Problem.newBuilder().setCluster("chat").setCode("MODULES_DIFFER").setSentence("since reload chat-7 the nodes run different versions of mod_ping").setAdvice("rota reload chat --from chat-7")).addProblems(Problem.newBuilder().setCluster("chat").setCode("STALE_MODULES").setSentence("n3 may not run the installed mod_ping").setAdvice("rota reload chat --from chat-7"))
+                                .setStale(1)
+                                .addProblems(Problem.newBuilder()
+                                        .setCluster("chat")
+                                        .setCode("MODULES_DIFFER")
+                                        .setSentence("since reload chat-7 the nodes run different versions of mod_ping")
+                                        .setAdvice("rota reload chat --from chat-7"))
+                                .addProblems(Problem.newBuilder()
+                                        .setCluster("chat")
+                                        .setCode("STALE_MODULES")
+                                        .setSentence("n3 may not run the installed mod_ping")
+                                        .setAdvice("rota reload chat --from chat-7"))
                                 .addAlarms(
                                         "MODULES_DIFFER: since reload chat-7 the nodes run different versions of mod_ping (n2"
                                                 + " 0f343b093112; n1 9e107d9d372b); 'rota doctor chat' shows how to complete it or roll it back")

@@ -1,11 +1,10 @@
 package dev.rota.cli;
 
-import dev.rota.wire.operator.v1.Problem;
-
 import com.google.protobuf.Timestamp;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Limit;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.Stall;
 import dev.rota.wire.operator.v1.Status;
@@ -56,7 +55,12 @@ public final class StallSamples {
                                 .addAlarms(
                                         "STALLED: the leave step of n2 (run on n1) should have ended by 2026-03-01T12:00:51Z; likely"
                                                 + " cause: silent agents: n1")
-.addProblems(Problem.newBuilder().setCluster("chat").setCode("STALLED").setSentence("the leave step of n2 (run on n1) should have ended by 2026-03-01T12:00:51Z; likely cause: silent agents: n1").setAdvice("rota why chat-7")))
+                                .addProblems(Problem.newBuilder()
+                                        .setCluster("chat")
+                                        .setCode("STALLED")
+                                        .setSentence(
+                                                "the leave step of n2 (run on n1) should have ended by 2026-03-01T12:00:51Z; likely cause: silent agents: n1")
+                                        .setAdvice("rota why chat-7")))
                 .build();
     }
 

@@ -124,7 +124,9 @@ public final class Browser implements AutoCloseable {
     /** Types into a field, or chooses the option of a list that starts with the text. */
     public void type(String selector, String text) {
         // The console may have restored a draft.
-        script("const e = document.querySelector(arguments[0]); if (e.matches('input, textarea')) e.value = ''", selector);
+        script(
+                "const e = document.querySelector(arguments[0]); if (e.matches('input, textarea')) e.value = ''",
+                selector);
         driver.findElement(By.cssSelector(selector)).sendKeys(text);
     }
 

@@ -72,7 +72,8 @@ class ConsoleFormsIT {
                   client_secret: %s
                   ca: {file: "%s"}
                   groups: {chat-team: {role: operator, clusters: [shop]}}
-                """.formatted(ready(), provider.issuer(), MockProvider.SECRET, authority.resolve("trusted.pem")))
+                """.formatted(
+                                ready(), provider.issuer(), MockProvider.SECRET, authority.resolve("trusted.pem")))
                 .addTo(scene.rota().data().resolveSibling("coordinator.yaml"));
         scene.rota().issue("operator", OPERATOR, "--role", "operator");
         scene.product().startCluster();
@@ -111,7 +112,9 @@ class ConsoleFormsIT {
 
         browser.follow("#provider");
 
-        assertThat(browser.text("#user")).as(browser.text("main")).isEqualTo("oidc:o'brien@example.org (operator:shop)");
+        assertThat(browser.text("#user"))
+                .as(browser.text("main"))
+                .isEqualTo("oidc:o'brien@example.org (operator:shop)");
         String script = "name: typo\nsteps:\n  - restart: {cluster: shpo}";
         browser.type("textarea", script);
         browser.follow("#run-script");
@@ -201,7 +204,8 @@ class ConsoleFormsIT {
 
     @Test
     void aStandingScriptKeepsItsLocalTimeAcrossAChangeOfTheClocks() throws IOException, InterruptedException {
-        ZoneOffsetTransition change = BERLIN.getRules().nextTransition(Instant.now().plus(Duration.ofDays(3)));
+        ZoneOffsetTransition change =
+                BERLIN.getRules().nextTransition(Instant.now().plus(Duration.ofDays(3)));
         LocalDate day = change.getDateTimeBefore().toLocalDate();
         LocalDate eve = day.minusDays(1);
         run("windows add nights --zone Europe/Berlin --daily --duration 1h --start " + eve + "T05:00");
@@ -219,7 +223,8 @@ class ConsoleFormsIT {
         open("/calendar?page=" + ChronoUnit.DAYS.between(LocalDate.now(BERLIN), day) / 21);
         String start = DAY.format(day) + " 05:00";
         assertThat(browser.text("#calendar")).contains("Next run: " + start);
-        assertThat(String.valueOf(browser.script("return [...document.querySelectorAll('.bar.work')].map(b => b.textContent)")))
+        assertThat(String.valueOf(
+                        browser.script("return [...document.querySelectorAll('.bar.work')].map(b => b.textContent)")))
                 .contains("nightly, " + start)
                 .doesNotContain(DAY.format(eve));
         assertThat(browser.overflow(Browser.PHONE)).isZero();
@@ -237,7 +242,12 @@ class ConsoleFormsIT {
 
     /** The start of that day's opening, as the list of scripts shows it. */
     private static String utc(LocalDate day) {
-        return day.atTime(5, 0).atZone(BERLIN).toInstant().toString().replace('T', ' ').replace("Z", " UTC");
+        return day.atTime(5, 0)
+                .atZone(BERLIN)
+                .toInstant()
+                .toString()
+                .replace('T', ' ')
+                .replace("Z", " UTC");
     }
 
     /** As if the operator had signed out in another tab. */

@@ -89,7 +89,8 @@ class ConsoleOperationsIT {
         assertSound();
 
         Map<Path, byte[]> archives = new HashMap<>();
-        for (JsonObject backup : Json.objects(Json.parse(run("nodes", "backups", "shop", "--output", "json")), "backups")) {
+        for (JsonObject backup :
+                Json.objects(Json.parse(run("nodes", "backups", "shop", "--output", "json")), "backups")) {
             Path archive = Path.of(Json.text(backup, "path"));
             archives.put(archive, Files.readAllBytes(archive));
             Files.write(archive, new byte[(int) Files.size(archive)]);
@@ -106,7 +107,9 @@ class ConsoleOperationsIT {
     private void assertFailedAsABackup(String headline) throws IOException, InterruptedException {
         assertThat(browser.text("main")).containsIgnoringCase(headline).doesNotContain("rolled");
         assertThat(run("rollouts", "show", "shop")).contains(" failed\n").doesNotContain("rolled");
-        assertThat(Json.text(scene.rollout(), "state")).as("the documented state").isEqualTo("rolled-back");
+        assertThat(Json.text(scene.rollout(), "state"))
+                .as("the documented state")
+                .isEqualTo("rolled-back");
     }
 
     private void restore() throws IOException, InterruptedException {
@@ -144,7 +147,8 @@ class ConsoleOperationsIT {
 
         Files.writeString(file, "# reviewed\n", StandardOpenOption.APPEND);
         apply(scene.planned("reconfigure", "shop"), "succeeded");
-        assertThat(browser.text("main")).contains("reconfiguration", "n1: activated", "rota rollback shop --of " + id());
+        assertThat(browser.text("main"))
+                .contains("reconfiguration", "n1: activated", "rota rollback shop --of " + id());
     }
 
     private void upgradeAndRollBack() throws IOException, InterruptedException {
@@ -208,7 +212,8 @@ class ConsoleOperationsIT {
         assertThat(browser.text("#facts")).containsPattern("Aborted by\\s+demo");
 
         open("/history");
-        String[] words = {"drill of the backup", "failed", "reload of Greeter", "undo of the reload", "restart", "demo"};
+        String[] words = {"drill of the backup", "failed", "reload of Greeter", "undo of the reload", "restart", "demo"
+        };
         assertThat(browser.text("#rollouts")).contains(words);
         assertThat(run("rollouts", "list")).contains(words);
     }
@@ -270,7 +275,8 @@ class ConsoleOperationsIT {
     private static Path recipes(Path directory) throws IOException {
         Path recipes = Files.createDirectories(directory.resolve("recipes"));
         String sample = RecipeSource.read(Scene.repository(), "sample");
-        Files.writeString(recipes.resolve("sample.yaml"), sample.replace(VERIFY, FAILING_STEP + VERIFY) + CONFIGURATION);
+        Files.writeString(
+                recipes.resolve("sample.yaml"), sample.replace(VERIFY, FAILING_STEP + VERIFY) + CONFIGURATION);
         return recipes;
     }
 

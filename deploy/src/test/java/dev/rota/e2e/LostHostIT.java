@@ -148,8 +148,7 @@ class LostHostIT {
     /** Docker's directory is on a disk of its own, which the snapshot does not cover. */
     private void loseDocker() throws IOException, InterruptedException {
         guide.lose(SERVER);
-        sh(
-                "systemctl stop docker.socket docker; rm -rf /var/lib/docker/* /srv/wiki; install_units");
+        sh("systemctl stop docker.socket docker; rm -rf /var/lib/docker/* /srv/wiki; install_units");
     }
 
     private String sh(String script) throws IOException, InterruptedException {

@@ -1,16 +1,15 @@
 package dev.rota.e2e;
 
-import dev.rota.contract.recipe.Compose;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rota.contract.loader.Recipes;
+import dev.rota.contract.protocol.Phase;
+import dev.rota.contract.recipe.Compose;
+import dev.rota.contract.recipe.Recipe;
 import java.util.ArrayList;
 import java.util.List;
-import dev.rota.contract.protocol.Phase;
-import dev.rota.contract.recipe.Recipe;
-import dev.rota.contract.loader.Recipes;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** A built-in recipe with a backup must prove that a lost host comes back, in each way that it can be installed. */
 class RecipeReturnTest {
@@ -29,7 +28,9 @@ class RecipeReturnTest {
             }
         }
 
-        assertThat(Stream.concat(WITH_COORDINATOR.stream(), Stream.of(ReturnScenario.values()).map(ReturnScenario::installation)))
+        assertThat(Stream.concat(
+                        WITH_COORDINATOR.stream(),
+                        Stream.of(ReturnScenario.values()).map(ReturnScenario::installation)))
                 .hasSameElementsAs(needed);
     }
 }

@@ -1,16 +1,15 @@
 package dev.rota.e2e;
 
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
+import dev.rota.demo.SampleReleases;
+import dev.rota.demo.Site;
 import dev.rota.demo.mattermost.MattermostReleases;
 import dev.rota.demo.nextcloud.NextcloudProduct;
-import java.nio.file.Path;
-import dev.rota.demo.SampleReleases;
 import dev.rota.demo.seafile.SeafileSetup;
-import dev.rota.demo.Site;
-
 import dev.rota.sample.Release;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /** An installation that {@link RecipeReturnIT} brings back. Its functions are in {@code lost-host/RECIPE[-compose].sh}. */
 enum ReturnScenario {
@@ -54,10 +53,15 @@ enum ReturnScenario {
     /** The release archives that its script expects in {@code /shared}. */
     List<Path> archives(Site site) throws IOException, InterruptedException {
         return switch (this) {
-            case MATTERMOST, MATTERMOST_COMPOSE -> List.of(MattermostReleases.build(site).get(0).artifact());
+            case MATTERMOST, MATTERMOST_COMPOSE ->
+                List.of(MattermostReleases.build(site).get(0).artifact());
             case NEXTCLOUD_COMPOSE -> List.of(new NextcloudProduct(site).archive("27.1.11", "27.1.11", 80000));
             case SAMPLE -> List.of(SampleReleases.build(Release.V1_0, site.repository(), site.directory()));
-            case SEAFILE -> List.of(new SeafileSetup("seafile-server", List.of("11.0.13"), "ccnet_db").buildReleases(site).get(0).artifact());
+            case SEAFILE ->
+                List.of(new SeafileSetup("seafile-server", List.of("11.0.13"), "ccnet_db")
+                        .buildReleases(site)
+                        .get(0)
+                        .artifact());
             default -> List.of();
         };
     }

@@ -35,7 +35,8 @@ class WeeklyWindowIT {
 
             window.awaitRun("sunday-1", "succeeded", 1);
             window.assertRan("vacuum n1", "vacuum n2", "vacuum n3", "compact n1", "compact n2", "compact n3");
-            assertThat(window.logs("sunday")).containsSubsequence("vacuum n2, silences: 1", "compact n2, silences: 1", "sunday-1 succeeded");
+            assertThat(window.logs("sunday"))
+                    .containsSubsequence("vacuum n2, silences: 1", "compact n2, silences: 1", "sunday-1 succeeded");
             scene.assertRuns("1.1");
         }
     }

@@ -41,7 +41,8 @@ public final class PlanDetails {
         if (o.getBetweenStableMs() > 0) {
             String stable = setting(o.getBetweenStableMs());
             facts.fact(
-                    "between", "the whole cluster must be healthy for " + stable + " before the next node is taken out");
+                    "between",
+                    "the whole cluster must be healthy for " + stable + " before the next node is taken out");
         }
         if (plan.getOrderList().stream().anyMatch(place -> place.getWhy().equals("side-by-side"))) {
             facts.fact(
@@ -155,7 +156,8 @@ public final class PlanDetails {
                 String estimate = ms == 0 ? "?" : Durations.elapsed(Duration.ofMillis(ms));
                 String phases = String.join(" ", lane.getPhasesList());
                 if (i == 0) {
-                    table.row(emphasis, false, "" + number, batch.getTitle(), lane.getNode(), estimate, rollback, phases);
+                    table.row(
+                            emphasis, false, "" + number, batch.getTitle(), lane.getNode(), estimate, rollback, phases);
                 } else {
                     table.row(emphasis, true, "", "", lane.getNode(), estimate, "", phases);
                 }

@@ -46,7 +46,10 @@ public final class PlanSummary {
             // An older coordinator sends no description.
             String undo = plan.getRollbackOf().isEmpty() ? "" : " to roll back " + plan.getRollbackOf();
             String what = plan.getDescription().isEmpty() ? plan.getOperation() + undo : plan.getDescription();
-            return what + (plan.getRejoinsCount() > 0 ? "; with the other nodes' data and version " : "; the version stays ")
+            return what
+                    + (plan.getRejoinsCount() > 0
+                            ? "; with the other nodes' data and version "
+                            : "; the version stays ")
                     + plan.getTo();
         }
         String path = String.join(

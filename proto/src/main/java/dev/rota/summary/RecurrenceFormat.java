@@ -73,14 +73,12 @@ public final class RecurrenceFormat {
             return each(parts.getOrDefault("BYDAY", ""), day -> weekday(day, unit));
         }
         if (dates) {
-            return each(
-                    parts.getOrDefault("BYMONTHDAY", ""),
-                    day -> Optional.of(dayOfMonth(day)));
+            return each(parts.getOrDefault("BYMONTHDAY", ""), day -> Optional.of(dayOfMonth(day)));
         }
         try {
             LocalDate first = LocalDate.parse(start);
-            return Optional.of(
-                    " on " + (unit.equals("week") ? name(first.getDayOfWeek()) : dayOfMonth("" + first.getDayOfMonth())));
+            return Optional.of(" on "
+                    + (unit.equals("week") ? name(first.getDayOfWeek()) : dayOfMonth("" + first.getDayOfMonth())));
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }

@@ -1,7 +1,7 @@
 package dev.rota.summary;
 
-import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RemedyResult;
+import dev.rota.wire.operator.v1.Rollout;
 
 /** Reads what the steps of a remedy have returned. */
 public final class RemedyResults {

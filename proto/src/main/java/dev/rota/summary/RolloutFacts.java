@@ -138,7 +138,8 @@ public final class RolloutFacts {
         String hop = rollout.getId() + ".1";
         for (NodeProgress node : is(rollout, OperationKind.BACKUP) ? rollout.getNodesList() : List.<NodeProgress>of()) {
             node.getStepsList().stream()
-                    .filter(step -> step.getPhase().equals("backup") && step.getOutcome().equals("done"))
+                    .filter(step -> step.getPhase().equals("backup")
+                            && step.getOutcome().equals("done"))
                     .flatMap(step -> BackupResult.of(step.getFactsMap()).stream())
                     .forEach(made -> backups.row(
                             node.getNode(), hop, ProgressText.size(made.sizeBytes()), Abbreviations.id(made.sha256())));

@@ -85,7 +85,8 @@ final class SetupSurvey {
         List<String> users = entries("/etc/passwd", uids);
         for (String user : users) {
             String name = user.substring(0, user.indexOf(':'));
-            gids.addAll(List.of(HostCommands.output("id", "-G", "--", name).strip().split(" ", -1)));
+            gids.addAll(
+                    List.of(HostCommands.output("id", "-G", "--", name).strip().split(" ", -1)));
         }
         return list.with(Item.USER, users).with(Item.GROUP, entries("/etc/group", gids));
     }

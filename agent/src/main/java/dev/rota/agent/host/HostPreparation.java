@@ -1,7 +1,6 @@
 package dev.rota.agent.host;
 
 import com.google.common.collect.Iterables;
-
 import dev.rota.agent.action.api.ActionFailure;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.FailureLine;
@@ -79,7 +78,8 @@ record HostPreparation(SetupCopies repository, SetupCopy copy, PrintWriter out) 
         if (record().has(Mark.BEGUN)) {
             return;
         }
-        for (Path directory : Iterables.concat(copy.list().paths(Item.DATA), copy.list().paths(Item.VOLUME))) {
+        for (Path directory :
+                Iterables.concat(copy.list().paths(Item.DATA), copy.list().paths(Item.VOLUME))) {
             if (hasFiles(directory)) {
                 record().set(Mark.SURVIVED, directory + " is not empty");
             }
@@ -222,7 +222,9 @@ record HostPreparation(SetupCopies repository, SetupCopy copy, PrintWriter out) 
     /** Until the node has its data, a reboot must not start the units that the recipe has left stopped. */
     private void enableUnits(boolean hasData) throws IOException, InterruptedException {
         for (String unit : copy.list().get(Item.ENABLED)) {
-            boolean runs = HostCommands.output("systemctl", "show", "--value", "-p", "ActiveState", "--", unit).strip().equals("active");
+            boolean runs = HostCommands.output("systemctl", "show", "--value", "-p", "ActiveState", "--", unit)
+                    .strip()
+                    .equals("active");
             var unused = HostCommands.output("systemctl", hasData || runs ? "enable" : "disable", "--", unit);
         }
     }

@@ -1,8 +1,7 @@
 package dev.rota.agent.host;
 
-import dev.rota.agent.copy.NodeSetup;
-
 import dev.rota.agent.copy.HostCommands;
+import dev.rota.agent.copy.NodeSetup;
 import dev.rota.agent.copy.SetupList;
 import dev.rota.agent.copy.SetupList.Item;
 import dev.rota.agent.file.FileTrees;
@@ -54,9 +53,11 @@ final class HostUsers {
         for (List<String> user : entries(list.get(Item.USER))) {
             Path home = Path.of(user.get(5));
             Path copy = NodeSetup.below(tree, home);
-            boolean isRoots = Files.isDirectory(home, LinkOption.NOFOLLOW_LINKS) && Files.getAttribute(home, "unix:uid").equals(0);
+            boolean isRoots = Files.isDirectory(home, LinkOption.NOFOLLOW_LINKS)
+                    && Files.getAttribute(home, "unix:uid").equals(0);
             if (isRoots && Files.isDirectory(copy, LinkOption.NOFOLLOW_LINKS)) {
-                FileTrees.chown(home, (int) Files.getAttribute(copy, "unix:uid"), (int) Files.getAttribute(copy, "unix:gid"));
+                FileTrees.chown(
+                        home, (int) Files.getAttribute(copy, "unix:uid"), (int) Files.getAttribute(copy, "unix:gid"));
             }
         }
     }
@@ -66,7 +67,8 @@ final class HostUsers {
         for (List<String> user : entries(list.get(Item.USER))) {
             for (List<String> group : entries(list.get(Item.GROUP))) {
                 if (List.of(group.get(3).split(",", -1)).contains(user.get(0))) {
-                    var unused = HostCommands.output("usermod", "--append", "--groups=" + group.get(0), "--", user.get(0));
+                    var unused =
+                            HostCommands.output("usermod", "--append", "--groups=" + group.get(0), "--", user.get(0));
                 }
             }
         }

@@ -185,8 +185,7 @@ public final class RestoreHostCommand implements Callable<Integer> {
         for (HostPreparation node : nodes) {
             try {
                 prepared.put(
-                        node,
-                        node.prepare(scratch.resolve("node-" + node.copy().node())));
+                        node, node.prepare(scratch.resolve("node-" + node.copy().node())));
                 node.copy()
                         .agentUnit()
                         .ifPresentOrElse(

@@ -1,7 +1,6 @@
 package dev.rota.agent.host;
 
 import dev.rota.agent.action.archive.ArchiveTrees;
-
 import dev.rota.agent.copy.CopyTags;
 import dev.rota.agent.copy.NodeSetup;
 import dev.rota.agent.copy.ReleaseCopies;

@@ -1,8 +1,5 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.coordinator.service.remedy.RemedyContext;
-import dev.rota.coordinator.service.remedy.RemedyService;
-
 import dev.rota.coordinator.app.common.ConfigOption;
 import dev.rota.coordinator.app.common.DataLayout;
 import dev.rota.coordinator.app.common.ProgramVersion;
@@ -46,6 +43,8 @@ import dev.rota.coordinator.service.console.ConsoleQueries;
 import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.service.node.NodeReturnService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
+import dev.rota.coordinator.service.remedy.RemedyContext;
+import dev.rota.coordinator.service.remedy.RemedyService;
 import dev.rota.coordinator.service.review.ReviewService;
 import dev.rota.coordinator.service.validation.ReleaseCheck;
 import dev.rota.coordinator.web.ConsoleServices;
@@ -283,7 +282,8 @@ public final class CoordinatorApp implements AutoCloseable {
                 audit.approvals(gate, api.plans()),
                 new ReviewService(gate, state, reviews, c.clock()),
                 new RehearsalService(gate, state, c.rehearsals()),
-                new RemedyService(new RemedyContext(gate, api, state, c.config(), Optional.of(audit.trail()), c::delay, c.clock())),
+                new RemedyService(new RemedyContext(
+                        gate, api, state, c.config(), Optional.of(audit.trail()), c::delay, c.clock())),
                 sources,
                 audit.service(gate),
                 new ConsoleQueries(gate, state, c.config(), peers.catalogue(), c.admission(), c.clock()),

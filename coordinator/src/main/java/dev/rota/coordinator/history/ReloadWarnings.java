@@ -33,7 +33,8 @@ public final class ReloadWarnings {
             for (Reload.Change change : changes) {
                 boolean reported = Stream.ofNullable(survey.get(node))
                         .flatMap(seen -> seen.hotFixes().stream())
-                        .anyMatch(fix -> fix.name().equals(change.name()) && fix.digest().equals(change.before()));
+                        .anyMatch(fix ->
+                                fix.name().equals(change.name()) && fix.digest().equals(change.before()));
                 boolean replaces = !change.before().equals(change.after());
                 if (replaces && (reported || cameFromReload(change, history, state))) {
                     fixes.add(new DroppedFixes.Fix(change.name(), node, change.before()));
@@ -41,8 +42,8 @@ public final class ReloadWarnings {
             }
         });
         if (!fixes.isEmpty()) {
-            warnings.add("it removes these hot fixes, unless the new files contain them: "
-                    + new DroppedFixes(fixes).text());
+            warnings.add(
+                    "it removes these hot fixes, unless the new files contain them: " + new DroppedFixes(fixes).text());
         }
         return warnings.isEmpty() ? plan : plan.withWarnings(warnings);
     }
@@ -54,7 +55,8 @@ public final class ReloadWarnings {
                 .filter(loaded -> loaded.digest().equals(change.before()))
                 .flatMap(loaded -> state.rollout(loaded.by()).stream())
                 .map(RolloutState::plan)
-                .anyMatch(past -> !loads(past.reload().orElseThrow(), past.hops().get(0).artifact()));
+                .anyMatch(past ->
+                        !loads(past.reload().orElseThrow(), past.hops().get(0).artifact()));
     }
 
     private static boolean loads(Reload reload, Release.ArtifactRef artifact) {

@@ -439,7 +439,8 @@ public final class RolloutHistory {
                 || state.plan().operation().keepsReleaseAndData()
                 || state.plan().operation() instanceof Operation.Restore) {
             Reversibility reversibility = fromHere(state, missed);
-            boolean reloaded = state.plan().rollbackOf().isEmpty() && !loaded(state).isEmpty();
+            boolean reloaded =
+                    state.plan().rollbackOf().isEmpty() && !loaded(state).isEmpty();
             boolean undoable = state.status().ended() && reloaded && reversibility == Reversibility.REVERSIBLE;
             return new RollbackChain(all, state)
                     .rolledBackBy()
@@ -591,7 +592,8 @@ public final class RolloutHistory {
                                 .flatMap(d -> d.backups().values().stream())
                                 .map(RollbackSource.Backup::at)
                                 .min(Comparator.naturalOrder())
-                                .map(at -> " (the oldest is from " + Instant.ofEpochSecond(at.getEpochSecond()) + "; see 'rota nodes backups')")
+                                .map(at -> " (the oldest is from " + Instant.ofEpochSecond(at.getEpochSecond())
+                                        + "; see 'rota nodes backups')")
                                 .orElse("")
                         + ": restoring them loses the data written since";
             case IRREVERSIBLE -> "not possible: " + verdict.why();

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 public record RunResults(Run run) {
     /** How many steps the run has left behind. That excludes the step at which it was aborted. */
     public int finished() {
-        return (int) IntStream.range(0, run.ends().size()).filter(this::isFinished).count();
+        return (int)
+                IntStream.range(0, run.ends().size()).filter(this::isFinished).count();
     }
 
     private boolean isFinished(int index) {

@@ -1,11 +1,5 @@
 package dev.rota.coordinator.service;
 
-import dev.rota.coordinator.runtime.doctor.Assessment;
-import dev.rota.coordinator.runtime.doctor.ClusterAssessor;
-import dev.rota.coordinator.runtime.agents.ClusterObserver;
-import dev.rota.coordinator.service.recovery.ProblemViews;
-import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
-
 import static dev.rota.coordinator.service.request.Requests.requestId;
 import static dev.rota.coordinator.service.request.Requests.usage;
 
@@ -16,7 +10,10 @@ import dev.rota.coordinator.plan.rollback.RepairPlanner;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.access.CertificateExpiry;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.doctor.Assessment;
 import dev.rota.coordinator.runtime.doctor.CalendarDoctor;
+import dev.rota.coordinator.runtime.doctor.ClusterAssessor;
 import dev.rota.coordinator.runtime.doctor.CopyDoctor;
 import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
@@ -29,7 +26,9 @@ import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.recovery.ProblemViews;
 import dev.rota.coordinator.service.rights.ClusterRights;
+import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
 import dev.rota.coordinator.service.view.CoordinatorViews;
 import dev.rota.coordinator.service.view.RolloutViews;
 import dev.rota.coordinator.service.view.StatusViews;
@@ -159,17 +158,23 @@ public final class DoctorService {
 
     /** Asks the nodes first, so that all findings rest on fresh answers. */
     private CompletableFuture<Diagnosis> examine(Inventory.Cluster c, Duration callerWaits) {
-        CompletableFuture<ClusterObserver.Report> survey = assessor.service().survey(c, callerWaits)
-                .orElseGet(() -> CompletableFuture.completedFuture(new ClusterObserver.Report(agents.observations(c), Optional.empty())));
+        CompletableFuture<ClusterObserver.Report> survey = assessor.service()
+                .survey(c, callerWaits)
+                .orElseGet(() -> CompletableFuture.completedFuture(
+                        new ClusterObserver.Report(agents.observations(c), Optional.empty())));
         CompletableFuture<List<String>> copied = copies.refresh(c);
-        return gate.respond(CompletableFuture.allOf(survey, copied, doctor.listModules(c)), asked -> assessor.of(c, survey.join()))
+        return gate.respond(
+                        CompletableFuture.allOf(survey, copied, doctor.listModules(c)),
+                        asked -> assessor.of(c, survey.join()))
                 .thenCompose(assessment -> recovery.problems(c, survey.join(), assessment)
-                        .thenCombine(replaced.problems(c), (problems, kept) -> Diagnosis.newBuilder()
-                                .addAllProblems(problems)
-                                .addAllProblems(kept)
-                                .addAllWarnings(assessment.warnings())
-                                .addAllWarnings(copied.join())
-                                .build()));
+                        .thenCombine(
+                                replaced.problems(c),
+                                (problems, kept) -> Diagnosis.newBuilder()
+                                        .addAllProblems(problems)
+                                        .addAllProblems(kept)
+                                        .addAllWarnings(assessment.warnings())
+                                        .addAllWarnings(copied.join())
+                                        .build()));
     }
 
     private List<Problem> installation() {
@@ -182,7 +187,8 @@ public final class DoctorService {
         doctor.selfUpgrade().ifPresent(found::add);
         found.addAll(doctor.gone());
         failover.voters().ifPresent(found::add);
-        List<Problem> all = new ArrayList<>(ProblemViews.of(new Assessment(List.of(), found, List.of(), false), List.of()));
+        List<Problem> all =
+                new ArrayList<>(ProblemViews.of(new Assessment(List.of(), found, List.of(), false), List.of()));
         members.all().forEach(c -> outOfStep(c).ifPresent(all::add));
         all.addAll(notifications.problems());
         return all;

@@ -1,9 +1,5 @@
 package dev.rota.coordinator.service;
 
-import dev.rota.coordinator.runtime.doctor.CalendarDoctor;
-import dev.rota.coordinator.runtime.doctor.ClusterAssessor;
-import java.util.List;
-
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -16,6 +12,8 @@ import dev.rota.coordinator.runtime.advice.check.ControlCheck;
 import dev.rota.coordinator.runtime.advice.check.PlanCheck;
 import dev.rota.coordinator.runtime.advice.check.RemedyCheck;
 import dev.rota.coordinator.runtime.catalogue.Catalogue;
+import dev.rota.coordinator.runtime.doctor.CalendarDoctor;
+import dev.rota.coordinator.runtime.doctor.ClusterAssessor;
 import dev.rota.coordinator.runtime.doctor.CopyDoctor;
 import dev.rota.coordinator.runtime.doctor.FailoverDoctor;
 import dev.rota.coordinator.runtime.doctor.RunDoctor;
@@ -34,6 +32,7 @@ import dev.rota.coordinator.service.view.StandingScriptViews;
 import dev.rota.coordinator.service.view.StatusViews;
 import dev.rota.coordinator.service.view.WindowPreviews;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /** The part of the composition root that builds the service layer on a runtime. */
@@ -107,13 +106,21 @@ public final class OperatorWiring {
         FailoverDoctor failover = new FailoverDoctor(c.members(), c.agents());
         CopyDoctor copies = new CopyDoctor(state, config, c.copies());
         CertificateExpiry certificates = new CertificateExpiry(state, c.members(), c.announcements(), clock);
-        ClusterAssessor assessor = new ClusterAssessor(state, c.agents(), c.newDoctor(), c.newServiceDoctor(), status::alarms, List.of(
-                calendar::cluster,
-                cluster -> failover.agents(cluster).stream().toList(),
-                cluster -> runDoctor.findings(cluster.name()),
-                cluster -> certificates.findings().stream().filter(f -> f.cluster().equals(cluster.name())).toList(),
-                cluster -> status.releases().findings(cluster.name()),
-                cluster -> copies.known(cluster).findings()));
+        ClusterAssessor assessor = new ClusterAssessor(
+                state,
+                c.agents(),
+                c.newDoctor(),
+                c.newServiceDoctor(),
+                status::alarms,
+                List.of(
+                        calendar::cluster,
+                        cluster -> failover.agents(cluster).stream().toList(),
+                        cluster -> runDoctor.findings(cluster.name()),
+                        cluster -> certificates.findings().stream()
+                                .filter(f -> f.cluster().equals(cluster.name()))
+                                .toList(),
+                        cluster -> status.releases().findings(cluster.name()),
+                        cluster -> copies.known(cluster).findings()));
         Adviser adviser = new Adviser(
                 new SituationReader(state, c.revisions(), c.data(), assessor, c.newExplainer(), clock),
                 new RemedyCheck(

@@ -1,9 +1,5 @@
 package dev.rota.coordinator.service;
 
-import dev.rota.coordinator.runtime.doctor.Assessment;
-import dev.rota.coordinator.service.view.ExplanationViews;
-import dev.rota.coordinator.service.recovery.ProblemViews;
-
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.notification.Notification;
@@ -12,13 +8,16 @@ import dev.rota.coordinator.explain.ControlCommand;
 import dev.rota.coordinator.runtime.advice.Advice;
 import dev.rota.coordinator.runtime.advice.AdviceCache;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.doctor.Assessment;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.security.Role;
+import dev.rota.coordinator.service.recovery.ProblemViews;
 import dev.rota.coordinator.service.recovery.RecoveryViews;
 import dev.rota.coordinator.service.recovery.RemedyText;
+import dev.rota.coordinator.service.view.ExplanationViews;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.Explanation;
@@ -99,7 +98,8 @@ public final class RecoveryService {
         return get(caller, cluster, c -> advice.recent(c, OVERVIEW));
     }
 
-    private CompletableFuture<Recovery> get(Identity caller, String cluster, Function<Inventory.Cluster, CompletableFuture<Advice>> source) {
+    private CompletableFuture<Recovery> get(
+            Identity caller, String cluster, Function<Inventory.Cluster, CompletableFuture<Advice>> source) {
         return gate.read(caller, rights -> rights.cluster(cluster), () -> config.cluster(cluster))
                 .thenCompose(source)
                 .thenApply(found -> {
@@ -177,7 +177,9 @@ public final class RecoveryService {
             return all.toBuilder()
                     .addAllProblems(problems)
                     .clearAnswers()
-                    .addAllAnswers(found.filter(any -> takesRemedies).map(r -> answers(r, all.getAnswersList())).orElse(all.getAnswersList()))
+                    .addAllAnswers(found.filter(any -> takesRemedies)
+                            .map(r -> answers(r, all.getAnswersList()))
+                            .orElse(all.getAnswersList()))
                     .build();
         });
     }
@@ -208,7 +210,8 @@ public final class RecoveryService {
     }
 
     /** The problems that the doctor's survey shows, with their remedies. */
-    CompletableFuture<List<Problem>> problems(Inventory.Cluster cluster, ClusterObserver.Report survey, Assessment assessment) {
+    CompletableFuture<List<Problem>> problems(
+            Inventory.Cluster cluster, ClusterObserver.Report survey, Assessment assessment) {
         List<Problem> unadvised = ProblemViews.of(assessment, List.of());
         if (known(cluster.name()).isEmpty() || (assessment.trouble().isEmpty() && !advice.troubled(cluster))) {
             return CompletableFuture.completedFuture(unadvised);
@@ -228,8 +231,8 @@ public final class RecoveryService {
         }
         Optional<Inventory.Cluster> subject = known(cluster).filter(c -> rollback || advice.troubled(c));
         return current(subject).thenCompose(found -> {
-            Optional<Remedy> remedy = found.flatMap(
-                    r -> ProblemViews.best(rollback && mayAdviseDowngrade(r) ? r.getRollbacksList() : r.getRemediesList()));
+            Optional<Remedy> remedy = found.flatMap(r ->
+                    ProblemViews.best(rollback && mayAdviseDowngrade(r) ? r.getRollbacksList() : r.getRemediesList()));
             return CompletableFuture.failedFuture(remedy.map(r -> no.with("Instead, " + RemedyText.sentence(r), remedy))
                     .orElse(
                             subject.isPresent() && found.isEmpty()

@@ -132,10 +132,17 @@ public final class RolloutStreamService {
                             () -> {});
         } else if (q.getFollow()) {
             return streams.start(
-                    StateStreams.ROLLOUT, () -> subject(caller, q).id(), s -> send(q, List.of(Source.of(s, phase -> true)), sent, to, to::ready), to);
+                    StateStreams.ROLLOUT,
+                    () -> subject(caller, q).id(),
+                    s -> send(q, List.of(Source.of(s, phase -> true)), sent, to, to::ready),
+                    to);
         }
         return new Subscription(
-                gate.read(caller, Requirement.NONE, () -> send(q, List.of(Source.of(subject(caller, q), phase -> true)), sent, to, () -> true)), () -> {});
+                gate.read(
+                        caller,
+                        Requirement.NONE,
+                        () -> send(q, List.of(Source.of(subject(caller, q), phase -> true)), sent, to, () -> true)),
+                () -> {});
     }
 
     private String run(Identity caller, ReadLogsRequest q) throws Refusal {

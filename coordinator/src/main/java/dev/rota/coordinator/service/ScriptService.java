@@ -192,7 +192,8 @@ public final class ScriptService {
                                 }
                             }
                             ScriptAnswer answer = answer(read, from, problems, found)
-                                    .addAllWarnings(replacement(script, by).stream().toList())
+                                    .addAllWarnings(
+                                            replacement(script, by).stream().toList())
                                     .build();
                             return !problems.isEmpty() || q.getCheck()
                                     ? CompletableFuture.completedFuture(answer)

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.web;
 
-import dev.rota.wire.operator.v1.Problem;
-
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.OperatorApi;
 import dev.rota.coordinator.service.ReleaseSourceService;
@@ -20,6 +18,7 @@ import dev.rota.wire.operator.v1.ListBackupsRequest;
 import dev.rota.wire.operator.v1.ListNodesRequest;
 import dev.rota.wire.operator.v1.ListReleasesRequest;
 import dev.rota.wire.operator.v1.Node;
+import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.Release;
 import dev.rota.wire.operator.v1.Status;
 import java.util.Comparator;
@@ -46,8 +45,7 @@ final class ClusterPages {
         List<Summary> plans = visit.read(queries::openPlans);
         List<Problem> others = visit.read(api.doctor()::installationProblems);
         return visit.page(
-                "overview",
-                Map.of("status", status, "plans", plans, "attention", Attention.of(status, plans, others)));
+                "overview", Map.of("status", status, "plans", plans, "attention", Attention.of(status, plans, others)));
     }
 
     Reply cluster(Visit visit) throws Refusal {

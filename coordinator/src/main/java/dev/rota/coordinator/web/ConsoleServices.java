@@ -1,7 +1,5 @@
 package dev.rota.coordinator.web;
 
-import dev.rota.coordinator.service.remedy.RemedyService;
-
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.service.OperatorApi;
@@ -12,6 +10,7 @@ import dev.rota.coordinator.service.audit.AuditTrail;
 import dev.rota.coordinator.service.console.ConsoleQueries;
 import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
+import dev.rota.coordinator.service.remedy.RemedyService;
 import dev.rota.coordinator.service.review.ReviewService;
 import dev.rota.coordinator.web.oidc.IdentityProvider;
 

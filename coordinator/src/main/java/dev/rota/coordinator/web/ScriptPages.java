@@ -111,7 +111,10 @@ final class ScriptPages {
     }
 
     private Optional<StandingScript> standing(Visit visit, String name) throws Refusal {
-        return visit.read(api.scripts()::list, ListRunsRequest.newBuilder().setName(name).build())
+        return visit
+                .read(
+                        api.scripts()::list,
+                        ListRunsRequest.newBuilder().setName(name).build())
                 .getStandingList()
                 .stream()
                 .filter(script -> script.getName().equals(name))

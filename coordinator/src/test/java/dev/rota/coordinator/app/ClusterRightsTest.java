@@ -1,8 +1,5 @@
 package dev.rota.coordinator.app;
 
-import dev.rota.coordinator.service.remedy.RemedyContext;
-import dev.rota.coordinator.service.remedy.RemedyService;
-
 import static dev.rota.coordinator.app.RoleTable.name;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -44,6 +41,8 @@ import dev.rota.coordinator.service.console.ConsoleQueries;
 import dev.rota.coordinator.service.console.Person;
 import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
+import dev.rota.coordinator.service.remedy.RemedyContext;
+import dev.rota.coordinator.service.remedy.RemedyService;
 import dev.rota.coordinator.service.request.ScriptRequests;
 import dev.rota.coordinator.service.review.ReviewService;
 import dev.rota.coordinator.web.ConsoleHandler;
@@ -165,7 +164,8 @@ final class ClusterRightsTest {
                                 c.proposer()),
                         c.clock()),
                 new RehearsalService(gate, c.stateReader(), c.rehearsals()),
-                new RemedyService(new RemedyContext(gate, api, c.stateReader(), c.config(), Optional.empty(), c::delay, c.clock())),
+                new RemedyService(new RemedyContext(
+                        gate, api, c.stateReader(), c.config(), Optional.empty(), c::delay, c.clock())),
                 OperatorWiring.sources(
                         c,
                         c.startReleases(
@@ -473,7 +473,8 @@ final class ClusterRightsTest {
         try (HttpListener listener = console()) {
             String owner = services.sessions().signIn(person(OWNER)).join();
             String seen = "do=remove&seen=" + Action.seen(TimeCodec.timestamp(shop.now()));
-            for (String route : List.of("POST /scripts/*/control", "POST /freezes/*/remove", "POST /windows/*/remove")) {
+            for (String route :
+                    List.of("POST /scripts/*/control", "POST /freezes/*/remove", "POST /windows/*/remove")) {
                 assertThat(visit(listener, owner, route, "do=remove&seen=1-0").body())
                         .as(route)
                         .contains("chat-only has changed since");
@@ -510,7 +511,8 @@ final class ClusterRightsTest {
         try (HttpListener listener = console()) {
             String owner = services.sessions().signIn(person(OWNER)).join();
 
-            Document page = Jsoup.parse(visit(listener, owner, "POST /scripts", form).body());
+            Document page =
+                    Jsoup.parse(visit(listener, owner, "POST /scripts", form).body());
             assertThat(page.select("#run-script").text()).as(page.text()).isEqualTo("Replace the script of oidc:root");
             assertThat(submitter("chat-only")).isEqualTo("oidc:root");
 
@@ -523,7 +525,8 @@ final class ClusterRightsTest {
     }
 
     private String submitter(String script) {
-        return Objects.requireNonNull(shop.coordinator().state().runs().standing().get(script))
+        return Objects.requireNonNull(
+                        shop.coordinator().state().runs().standing().get(script))
                 .by();
     }
 

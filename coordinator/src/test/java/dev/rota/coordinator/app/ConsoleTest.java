@@ -187,7 +187,8 @@ final class ConsoleTest {
                 .untilAsserted(() -> assertThat(sent).content().contains("\n" + operator.origin() + "/calendar\n"));
 
         operator.post("/freezes/" + freeze.getName() + "/remove", "csrf", token, "seen", Action.seen(freeze.getAt()));
-        assertThat(operator.post("/resume-all", "csrf", token, "seen", "an earlier pause").statusCode())
+        assertThat(operator.post("/resume-all", "csrf", token, "seen", "an earlier pause")
+                        .statusCode())
                 .isEqualTo(409);
         operator.post("/resume-all", "csrf", token, "seen", operator.field("/calendar", "seen"));
 
@@ -211,7 +212,11 @@ final class ConsoleTest {
 
         assertThat(viewer.get("/releases").body()).contains("patch releases in window sunday, at least 2h old");
         assertThat(viewer.get("/calendar").body()).contains("every week on Sun at 02:00");
-        q.setRequestId("m").getWindowBuilder().setName("monthly").setStart("2026-01-31T02:00").setRule("FREQ=MONTHLY");
+        q.setRequestId("m")
+                .getWindowBuilder()
+                .setName("monthly")
+                .setStart("2026-01-31T02:00")
+                .setRule("FREQ=MONTHLY");
         OperatorGrpc.newBlockingStub(site.channel("c1", "admin")).addWindow(q.build());
         assertThat(viewer.get("/calendar").body()).contains("every month on day 31 (not in shorter months)");
 

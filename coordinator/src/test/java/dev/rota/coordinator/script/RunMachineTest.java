@@ -147,7 +147,8 @@ class RunMachineTest {
         assertThat(new RunResults(skipped).passedOver()).isOne();
         assertThat(new RunResults(ofCondition).passedOver()).isZero();
         assertThat(new RunResults(after(skipped, "aborted")).finished()).isEqualTo(2);
-        assertThat(new RunResults(after(skipped, "failed", "aborted")).finished()).isEqualTo(2);
+        assertThat(new RunResults(after(skipped, "failed", "aborted")).finished())
+                .isEqualTo(2);
     }
 
     @Test

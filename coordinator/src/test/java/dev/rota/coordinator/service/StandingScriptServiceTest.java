@@ -97,7 +97,8 @@ class StandingScriptServiceTest {
         assertThat(nextOpening().getFrom()).isEqualTo(at("13:00"));
         assertThat(script().getNext()).isEqualTo(at("14:00"));
         assertThat(calls.stub()
-                        .previewWindows(PreviewWindowsRequest.newBuilder().setCount(2).build())
+                        .previewWindows(
+                                PreviewWindowsRequest.newBuilder().setCount(2).build())
                         .getOpeningsList())
                 .extracting(PreviewedOpening::getScriptsCount)
                 .containsExactly(0, 1);
@@ -118,11 +119,13 @@ class StandingScriptServiceTest {
     @Test
     void itsTextIsReturnedOnRequest() {
         assertThat(calls.stub()
-                        .listRuns(ListRunsRequest.newBuilder().setTextOf("hourly").build())
+                        .listRuns(
+                                ListRunsRequest.newBuilder().setTextOf("hourly").build())
                         .getText())
                 .isEqualTo(HOURLY);
         assertThat(ShopCalls.refusal(() -> calls.stub()
-                        .listRuns(ListRunsRequest.newBuilder().setTextOf("daily").build())))
+                        .listRuns(
+                                ListRunsRequest.newBuilder().setTextOf("daily").build())))
                 .startsWith("NO_RUN");
     }
 

@@ -47,7 +47,9 @@ final class InstallationReader {
         YamlMap map = node.map();
         map.allowOnly("list", "prepare", "start_restores");
         return new Installation.Setup(
-                map.get("list").map(requests::command), map.get("prepare").map(requests::command), map.get("start_restores").map(YamlNode::bool).orElse(false));
+                map.get("list").map(requests::command),
+                map.get("prepare").map(requests::command),
+                map.get("start_restores").map(YamlNode::bool).orElse(false));
     }
 
     private Installation.SecretFile secretFile(YamlNode node) {

@@ -79,15 +79,19 @@ public record ProjectSetup(List<Path> files, List<Path> data, List<Path> volumes
         writers.addAll(service.graph().usedBy(services));
         ServiceMounts mounts = new ServiceMounts(service);
         List<Path> skipped = mounts.skipped();
-        List<HostMount> written = service.mounts(service.containers(only(writers, service.servicesWithContainer()))).stream()
-                .filter(mount -> mount.writable() && Files.isDirectory(mount.source()))
-                .filter(mount -> !skipped.contains(HostFiles.real(mount.source())))
-                .toList();
+        List<HostMount> written =
+                service.mounts(service.containers(only(writers, service.servicesWithContainer()))).stream()
+                        .filter(mount -> mount.writable() && Files.isDirectory(mount.source()))
+                        .filter(mount -> !skipped.contains(HostFiles.real(mount.source())))
+                        .toList();
         List<Path> data = written.stream()
                 .filter(mount -> mount.kind() == HostMount.Kind.BIND && !MountRules.isSystem(mount.source()))
                 .map(HostMount::source)
                 .toList();
-        List<Path> volumes = written.stream().filter(mount -> mount.kind() == HostMount.Kind.VOLUME).map(HostMount::source).toList();
+        List<Path> volumes = written.stream()
+                .filter(mount -> mount.kind() == HostMount.Kind.VOLUME)
+                .map(HostMount::source)
+                .toList();
         return new ProjectSetup(files, data, volumes, records);
     }
 

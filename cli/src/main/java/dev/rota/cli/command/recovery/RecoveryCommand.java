@@ -1,7 +1,5 @@
 package dev.rota.cli.command.recovery;
 
-import dev.rota.wire.operator.v1.TakeRemedyRequest;
-
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.RemoteCommand;
 import dev.rota.cli.exit.CommandFailure;
@@ -10,6 +8,7 @@ import dev.rota.cli.view.layout.Page;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.TakeRemedyRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,7 +47,10 @@ abstract class RecoveryCommand extends RemoteCommand {
             try {
                 return converse(client);
             } catch (InterruptedException e) {
-                context().console().note("rota: interrupted; the coordinator continues what it has begun, and this command shows it again");
+                context()
+                        .console()
+                        .note(
+                                "rota: interrupted; the coordinator continues what it has begun, and this command shows it again");
                 return ExitCode.INTERRUPTED;
             }
         });
@@ -104,7 +106,11 @@ abstract class RecoveryCommand extends RemoteCommand {
     }
 
     final RemedyRunner runner(OperatorClient client, String reason) {
-        TakeRemedyRequest consent = TakeRemedyRequest.newBuilder().setCluster(cluster).setAcceptLoss(acceptLoss).setReason(reason).build();
+        TakeRemedyRequest consent = TakeRemedyRequest.newBuilder()
+                .setCluster(cluster)
+                .setAcceptLoss(acceptLoss)
+                .setReason(reason)
+                .build();
         return new RemedyRunner(context(), client, consent, yes ? Optional.empty() : Optional.of(this::confirm));
     }
 

@@ -1,28 +1,26 @@
 package dev.rota.cli.command.recovery;
 
-import dev.rota.wire.operator.v1.FollowRemedyRequest;
-import dev.rota.wire.operator.v1.RemediesGrpc;
-import dev.rota.wire.operator.v1.RemedyProgress;
-import dev.rota.wire.operator.v1.TakeRemedyRequest;
-
-import dev.rota.cli.view.layout.Page;
-import dev.rota.wire.operator.v1.RemedyResult;
-
 import dev.rota.cli.client.OperatorClient;
 import dev.rota.cli.command.base.CommandContext;
 import dev.rota.cli.exit.CommandFailure;
 import dev.rota.cli.exit.ExitCode;
 import dev.rota.cli.view.admin.DoctorView;
 import dev.rota.cli.view.admin.NodesView;
+import dev.rota.cli.view.layout.Page;
 import dev.rota.cli.view.plan.PlanView;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
+import dev.rota.wire.operator.v1.FollowRemedyRequest;
 import dev.rota.wire.operator.v1.Hold;
 import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.Plan;
+import dev.rota.wire.operator.v1.RemediesGrpc;
 import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyProgress;
+import dev.rota.wire.operator.v1.RemedyResult;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutControl;
+import dev.rota.wire.operator.v1.TakeRemedyRequest;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -44,7 +42,8 @@ final class RemedyRunner {
     }
 
     /** With a {@code question}, a restore asks when it is prepared, so that the service closes directly after the answer. */
-    RemedyRunner(CommandContext context, OperatorClient client, TakeRemedyRequest consent, Optional<Question> question) {
+    RemedyRunner(
+            CommandContext context, OperatorClient client, TakeRemedyRequest consent, Optional<Question> question) {
         this.question = question;
         this.context = context;
         this.client = client;
@@ -60,7 +59,10 @@ final class RemedyRunner {
 
     /** Runs a remedy that {@link #onlyRestores}, and that the operator has not confirmed yet. */
     ExitCode runUnconfirmed(Remedy remedy) throws InterruptedException {
-        Plan plan = client.createPlan(remedy.getSteps(0).getPlan().toBuilder().setRequestId(context.requestId()).setPauseWhenPrepared(true).build());
+        Plan plan = client.createPlan(remedy.getSteps(0).getPlan().toBuilder()
+                .setRequestId(context.requestId())
+                .setPauseWhenPrepared(true)
+                .build());
         if (plan.getPausesBeforeCount() == 0) {
             question.orElseThrow().confirm(restoreQuestion(plan.getCluster(), plan.getTo()));
         }
@@ -70,12 +72,19 @@ final class RemedyRunner {
     ExitCode apply(Plan plan) throws InterruptedException {
         return follow(client.call(
                 OperatorGrpc.getApplyPlanMethod(),
-                ApplyPlanRequest.newBuilder().setRequestId(context.requestId()).setPlanId(plan.getId()).build()));
+                ApplyPlanRequest.newBuilder()
+                        .setRequestId(context.requestId())
+                        .setPlanId(plan.getId())
+                        .build()));
     }
 
     /** Returns {@code DONE} if every step did its work, which includes a rollout that rolled itself back. */
     ExitCode run(Remedy remedy) throws InterruptedException {
-        TakeRemedyRequest q = consent.toBuilder().setRequestId(context.requestId()).setRemedy(remedy).setAttended(question.isPresent()).build();
+        TakeRemedyRequest q = consent.toBuilder()
+                .setRequestId(context.requestId())
+                .setRemedy(remedy)
+                .setAttended(question.isPresent())
+                .build();
         RemedyProgress progress = client.call(RemediesGrpc.getTakeRemedyMethod(), q, TO_BEGIN);
         boolean workIsDone = false;
         for (int known = 0; ; progress = next(q, known)) {
@@ -89,7 +98,9 @@ final class RemedyRunner {
             }
             if (progress.getState() != RemedyProgress.State.STATE_RUNNING) {
                 // The coordinator also stops at a prepared restore, which has then been continued from here.
-                return progress.getState() == RemedyProgress.State.STATE_STOPPED && !workIsDone ? ExitCode.HELD : ExitCode.DONE;
+                return progress.getState() == RemedyProgress.State.STATE_STOPPED && !workIsDone
+                        ? ExitCode.HELD
+                        : ExitCode.DONE;
             }
         }
     }
@@ -102,13 +113,19 @@ final class RemedyRunner {
         try {
             return client.call(
                     RemediesGrpc.getFollowRemedyMethod(),
-                    FollowRemedyRequest.newBuilder().setCluster(q.getCluster()).setId(q.getRequestId()).setKnown(known).build(),
+                    FollowRemedyRequest.newBuilder()
+                            .setCluster(q.getCluster())
+                            .setId(q.getRequestId())
+                            .setKnown(known)
+                            .build(),
                     LONG_POLL);
         } catch (CommandFailure e) {
             if (e.exitCode() != ExitCode.NOT_FOUND) {
                 throw e;
             }
-            return RemedyProgress.newBuilder().setState(RemedyProgress.State.STATE_UNFINISHED).build();
+            return RemedyProgress.newBuilder()
+                    .setState(RemedyProgress.State.STATE_UNFINISHED)
+                    .build();
         }
     }
 

@@ -37,7 +37,9 @@ record UndoDialogue(RecoveryCommand command, CommandContext context, OperatorCli
                 return ExitCode.DONE;
             } else if (!command.mayTake(way, taken, command.cluster + " still has " + change)) {
                 return ExitCode.HELD;
-            } else if (taken.size() == 1 || way.hasPrecondition() || way.getDowntime().equals("full-stop")) {
+            } else if (taken.size() == 1
+                    || way.hasPrecondition()
+                    || way.getDowntime().equals("full-stop")) {
                 command.confirm("Undo " + change + "?");
             }
             ExitCode result = runner.run(way);

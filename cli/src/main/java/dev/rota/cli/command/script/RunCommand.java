@@ -208,7 +208,8 @@ public final class RunCommand extends RemoteCommand {
     public static final class Show extends OneRun {
         @Option(
                 names = "--script",
-                description = "Print the standing script of that name, or else the run's script, as YAML for 'rota run'.")
+                description =
+                        "Print the standing script of that name, or else the run's script, as YAML for 'rota run'.")
         boolean script;
 
         @Override
@@ -220,7 +221,8 @@ public final class RunCommand extends RemoteCommand {
                     OperatorGrpc.getListRunsMethod(),
                     ListRunsRequest.newBuilder().setName(name).setTextOf(name).build());
             if (!answer.hasText()) {
-                throw CommandFailure.of(ExitCode.REFUSED, "the coordinator is too old to print a script; upgrade it first");
+                throw CommandFailure.of(
+                        ExitCode.REFUSED, "the coordinator is too old to print a script; upgrade it first");
             }
             return context().show(answer, (list, page) -> list.getText());
         }

@@ -1,8 +1,5 @@
 package dev.rota.cli.view.admin;
 
-import dev.rota.wire.operator.v1.Problem;
-import dev.rota.summary.ProblemSummaries;
-
 import dev.rota.cli.view.IdFormat;
 import dev.rota.cli.view.TimeFormat;
 import dev.rota.cli.view.calendar.FreezesView;
@@ -19,7 +16,9 @@ import dev.rota.cli.view.layout.Tone;
 import dev.rota.cli.view.layout.Units;
 import dev.rota.cli.view.rollout.RecoveryView;
 import dev.rota.cli.view.script.RunView;
+import dev.rota.summary.ProblemSummaries;
 import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.Status;
 
 /** Renders the status of the responding coordinator and all clusters. */
@@ -130,8 +129,14 @@ public final class StatusView {
             return;
         }
         boolean affectsUsers = cluster.getProblemsList().stream().anyMatch(Problem::getAffectsUsers);
-        text.line("").line(text.page().paint(Tone.BAD, TextWidth.printable(cluster.getName() + " needs an operator" + (affectsUsers ? ", and users may be affected" : ""))));
-        ProblemSummaries.shortened(cluster.getProblemsList(), problem -> problem.getCode() + ": " + problem.getSentence())
+        text.line("")
+                .line(text.page()
+                        .paint(
+                                Tone.BAD,
+                                TextWidth.printable(cluster.getName() + " needs an operator"
+                                        + (affectsUsers ? ", and users may be affected" : ""))));
+        ProblemSummaries.shortened(
+                        cluster.getProblemsList(), problem -> problem.getCode() + ": " + problem.getSentence())
                 .forEach(line -> text.paragraph(2, TimeFormat.readable(line)));
         if (cluster.hasRemedy()) {
             RecoveryView.next(cluster.getName(), cluster.getRemedy(), text);

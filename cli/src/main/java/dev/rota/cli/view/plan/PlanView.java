@@ -40,7 +40,8 @@ public final class PlanView {
         }
         ReviewView.pending(plan).forEach(command -> text.line("Review:   " + command));
         if (PlanSummary.needsApproval(plan)) {
-            text.line("Approve:  rota plan approve " + id + "   (as an operator other than " + plan.getCreatedBy() + ")");
+            text.line(
+                    "Approve:  rota plan approve " + id + "   (as an operator other than " + plan.getCreatedBy() + ")");
         }
         return text.line("Apply:    " + page.paint(Tone.STRONG, "rota apply " + id + " --wait"))
                 .toString();

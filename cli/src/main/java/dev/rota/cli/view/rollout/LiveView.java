@@ -121,7 +121,8 @@ public final class LiveView {
         for (NodeProgress node : nodes) {
             table.row(
                     Cell.of(node.getNode()),
-                    Cell.state(RolloutFacts.state(rollout, node) + (node.getAttempt() > 1 ? " #" + node.getAttempt() : "")),
+                    Cell.state(RolloutFacts.state(rollout, node)
+                            + (node.getAttempt() > 1 ? " #" + node.getAttempt() : "")),
                     Cell.of(idle(node) || !node.hasSince() ? "" : TimeFormat.age(node.getSince(), page)),
                     node.getOutOfService() ? Cell.of("out", Tone.WARN) : Cell.of("in"),
                     Cell.of(node.getDetail()));

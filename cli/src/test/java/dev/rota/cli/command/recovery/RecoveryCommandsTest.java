@@ -1,14 +1,5 @@
 package dev.rota.cli.command.recovery;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import dev.rota.wire.operator.v1.FollowRemedyRequest;
-import java.util.Optional;
-import dev.rota.wire.operator.v1.Problem;
-import dev.rota.wire.operator.v1.RemediesGrpc;
-import dev.rota.wire.operator.v1.RemedyProgress;
-import io.grpc.stub.StreamObserver;
-import dev.rota.wire.operator.v1.TakeRemedyRequest;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
@@ -19,18 +10,26 @@ import dev.rota.cli.command.console.Input;
 import dev.rota.wire.operator.v1.ApplyPlanRequest;
 import dev.rota.wire.operator.v1.ControlRolloutRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
+import dev.rota.wire.operator.v1.FollowRemedyRequest;
 import dev.rota.wire.operator.v1.GetRolloutRequest;
 import dev.rota.wire.operator.v1.Obstacle;
 import dev.rota.wire.operator.v1.Plan;
 import dev.rota.wire.operator.v1.Precondition;
+import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.Recovery;
+import dev.rota.wire.operator.v1.RemediesGrpc;
 import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyProgress;
 import dev.rota.wire.operator.v1.RemedyStep;
 import dev.rota.wire.operator.v1.Rollout;
 import dev.rota.wire.operator.v1.RolloutControl;
+import dev.rota.wire.operator.v1.TakeRemedyRequest;
+import io.grpc.stub.StreamObserver;
 import java.io.BufferedReader;
 import java.io.StringReader;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -290,8 +289,7 @@ class RecoveryCommandsTest {
         typing("9\n2\nadded the column");
 
         assertThat(rota.line("recover chat").exitCode()).isZero();
-        assertThat(remedies.taken.get(0).getReason())
-                .isEqualTo("added the column");
+        assertThat(remedies.taken.get(0).getReason()).isEqualTo("added the column");
     }
 
     @Test
@@ -300,7 +298,11 @@ class RecoveryCommandsTest {
         Golden.check("recover", rota.line("recover chat").out().stripTrailing() + "\n");
 
         rota.operator.status(Samples.status().toBuilder()
-                .setClusters(0, Samples.status().getClusters(0).toBuilder().setRemedy(RESTORE).addProblems(Problem.newBuilder().setCode("STOPPED")))
+                .setClusters(
+                        0,
+                        Samples.status().getClusters(0).toBuilder()
+                                .setRemedy(RESTORE)
+                                .addProblems(Problem.newBuilder().setCode("STOPPED")))
                 .build());
         assertThat(rota.line("status").out()).contains(RESTORE.getCommand(), "loses");
     }
@@ -319,9 +321,12 @@ class RecoveryCommandsTest {
     }
 
     private List<String> changes() {
-        Stream<Message> steps = remedies.taken.stream().flatMap(q -> q.getRemedy().getStepsList().stream())
+        Stream<Message> steps = remedies.taken.stream()
+                .flatMap(q -> q.getRemedy().getStepsList().stream())
                 .map(step -> step.hasPlan() ? step.getPlan() : step.getControl());
-        return Stream.concat(steps, rota.operator.requests().stream()).flatMap(RecoveryCommandsTest::change).toList();
+        return Stream.concat(steps, rota.operator.requests().stream())
+                .flatMap(RecoveryCommandsTest::change)
+                .toList();
     }
 
     private static Stream<String> change(Message request) {

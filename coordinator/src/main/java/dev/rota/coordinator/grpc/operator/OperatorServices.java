@@ -1,9 +1,5 @@
 package dev.rota.coordinator.grpc.operator;
 
-import dev.rota.wire.operator.v1.RemediesGrpc;
-
-import dev.rota.coordinator.service.remedy.RemedyService;
-
 import dev.rota.coordinator.grpc.transport.Callers;
 import dev.rota.coordinator.grpc.transport.ServiceTable;
 import dev.rota.coordinator.security.Identity;
@@ -17,6 +13,7 @@ import dev.rota.coordinator.service.audit.ApprovalService;
 import dev.rota.coordinator.service.audit.AuditService;
 import dev.rota.coordinator.service.console.SessionService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
+import dev.rota.coordinator.service.remedy.RemedyService;
 import dev.rota.coordinator.service.review.ReviewService;
 import dev.rota.wire.enrollment.v1.EnrollmentGrpc;
 import dev.rota.wire.enrollment.v1.RenewalGrpc;
@@ -30,6 +27,7 @@ import dev.rota.wire.operator.v1.OperatorGrpc;
 import dev.rota.wire.operator.v1.PlanApprovalsGrpc;
 import dev.rota.wire.operator.v1.RehearsalsGrpc;
 import dev.rota.wire.operator.v1.ReleaseSourcesGrpc;
+import dev.rota.wire.operator.v1.RemediesGrpc;
 import dev.rota.wire.operator.v1.WebConsoleGrpc;
 import io.grpc.BindableService;
 import java.util.concurrent.CompletableFuture;

@@ -1,10 +1,9 @@
 package dev.rota.coordinator.runtime.advice;
 
-import dev.rota.coordinator.runtime.doctor.Assessment;
-
 import dev.rota.coordinator.runtime.advice.model.Remedy;
 import dev.rota.coordinator.runtime.advice.model.Rollbacks;
 import dev.rota.coordinator.runtime.advice.model.Undo;
+import dev.rota.coordinator.runtime.doctor.Assessment;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,13 +1,12 @@
 package dev.rota.coordinator.runtime.advice;
 
-import dev.rota.coordinator.runtime.doctor.Assessment;
-import dev.rota.coordinator.ledger.ClusterQueue;
-
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.doctor.Assessment;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import java.time.Duration;
@@ -49,7 +48,8 @@ public final class AdviceCache {
                         .thenCompose(seen -> moving && !moving(cluster)
                                 ? observer.survey(cluster)
                                 : CompletableFuture.completedFuture(seen))
-                        .thenCombine(adviser.situations().assessor().doctor().listModules(cluster), (seen, listed) -> seen));
+                        .thenCombine(
+                                adviser.situations().assessor().doctor().listModules(cluster), (seen, listed) -> seen));
     }
 
     /** Advice from the caller's survey. */

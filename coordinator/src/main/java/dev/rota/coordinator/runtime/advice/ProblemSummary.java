@@ -1,7 +1,5 @@
 package dev.rota.coordinator.runtime.advice;
 
-import java.util.stream.Stream;
-
 import com.google.common.collect.Streams;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -14,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Says in a few sentences what is wrong, with at most one for each node. */
 final class ProblemSummary {
@@ -50,16 +49,20 @@ final class ProblemSummary {
     private static List<Doctor.Finding> findings(Situation s) {
         boolean apart = s.has(HoldCode.MEMBERS_DISAGREE);
         return s.assessment().trouble().stream()
-                .filter(finding -> s.active().filter(r -> r.id().equals(finding.rollout())).isEmpty())
+                .filter(finding ->
+                        s.active().filter(r -> r.id().equals(finding.rollout())).isEmpty())
                 .filter(finding -> !apart || !finding.is(RefusalCode.DRIFT))
                 .toList();
     }
 
     /** What the last rollout has lost and nobody has brought back or accepted. No remedy can, except a restore. The upkeep follows. */
     static List<String> warnings(Situation s) {
-        Stream<String> losses = Streams.findLast(s.rollouts().stream()).filter(r -> s.active().isEmpty()).stream()
+        Stream<String> losses = Streams.findLast(s.rollouts().stream())
+                .filter(r -> s.active().isEmpty())
+                .stream()
                 .flatMap(r -> CensusResult.stillMissing(r, s.survey().nodes()).stream()
                         .map(loss -> "since rollout " + r.id() + ": " + loss));
-        return Stream.concat(losses, s.assessment().upkeep().stream().map(Doctor.Finding::sentence)).toList();
+        return Stream.concat(losses, s.assessment().upkeep().stream().map(Doctor.Finding::sentence))
+                .toList();
     }
 }

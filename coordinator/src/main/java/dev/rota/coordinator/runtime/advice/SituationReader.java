@@ -1,8 +1,5 @@
 package dev.rota.coordinator.runtime.advice;
 
-import dev.rota.coordinator.runtime.doctor.Assessment;
-import dev.rota.coordinator.runtime.doctor.ClusterAssessor;
-
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Projection;
@@ -11,6 +8,8 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.advice.model.Situation;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.agents.ClusterRecipes;
+import dev.rota.coordinator.runtime.doctor.Assessment;
+import dev.rota.coordinator.runtime.doctor.ClusterAssessor;
 import dev.rota.coordinator.runtime.doctor.RolloutExplainer;
 import dev.rota.coordinator.runtime.drift.DataMonitor;
 import dev.rota.coordinator.runtime.loop.Refusal;

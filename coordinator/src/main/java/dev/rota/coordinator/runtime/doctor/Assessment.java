@@ -2,9 +2,8 @@ package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.rollout.state.HoldCode;
-import java.util.List;
-
 import dev.rota.coordinator.runtime.doctor.Doctor.Finding;
+import java.util.List;
 
 /**
  * What needs an operator in one cluster. Every view presents this.
@@ -16,9 +15,14 @@ import dev.rota.coordinator.runtime.doctor.Doctor.Finding;
  */
 public record Assessment(List<Finding> trouble, List<Finding> upkeep, List<String> warnings, boolean nobodyServes) {
     private static final List<Enum<?>> NOTICED_BY_USERS = List.of(
-            HoldCode.SMOKE_FAILED, HoldCode.PROBE_FAILS, HoldCode.MEMBERS_DISAGREE, DiagnosticCode.QUORUM_LOST, DiagnosticCode.SERVICE_DOWN);
+            HoldCode.SMOKE_FAILED,
+            HoldCode.PROBE_FAILS,
+            HoldCode.MEMBERS_DISAGREE,
+            DiagnosticCode.QUORUM_LOST,
+            DiagnosticCode.SERVICE_DOWN);
 
     public boolean affectsUsers(Finding finding) {
-        return trouble.contains(finding) && (nobodyServes || NOTICED_BY_USERS.stream().anyMatch(finding::is));
+        return trouble.contains(finding)
+                && (nobodyServes || NOTICED_BY_USERS.stream().anyMatch(finding::is));
     }
 }

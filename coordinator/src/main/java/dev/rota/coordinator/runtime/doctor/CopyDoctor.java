@@ -1,20 +1,19 @@
 package dev.rota.coordinator.runtime.doctor;
 
 import com.google.common.collect.Lists;
-import dev.rota.coordinator.domain.plan.Operation;
-import dev.rota.coordinator.explain.RolloutDescriptions;
-import dev.rota.coordinator.rollout.state.RolloutState;
-import dev.rota.coordinator.rollout.state.RolloutStatus;
-import dev.rota.coordinator.runtime.loop.StateReader;
-
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.StepCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.data.CopyPolicy;
 import dev.rota.coordinator.domain.inventory.Inventory;
+import dev.rota.coordinator.domain.plan.Operation;
+import dev.rota.coordinator.explain.RolloutDescriptions;
+import dev.rota.coordinator.rollout.state.RolloutState;
+import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.CopyMonitor;
 import dev.rota.coordinator.runtime.agents.CopyStatus;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.wire.agent.v1.BackupList;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -64,10 +63,18 @@ public record CopyDoctor(StateReader state, ClusterConfig config, CopyMonitor co
                 }
             });
         }
-        failed(cluster, false, DiagnosticCode.BACKUP_FAILED, "correct the cause, then run 'rota backup " + cluster + "'")
+        failed(
+                        cluster,
+                        false,
+                        DiagnosticCode.BACKUP_FAILED,
+                        "correct the cause, then run 'rota backup " + cluster + "'")
                 .ifPresent(findings::add);
-        failed(cluster, true, StepCode.DRILL_FAILED,
-                        "correct the cause, then run 'rota backup " + cluster + "' and 'rota backup " + cluster + " --verify'")
+        failed(
+                        cluster,
+                        true,
+                        StepCode.DRILL_FAILED,
+                        "correct the cause, then run 'rota backup " + cluster + "' and 'rota backup " + cluster
+                                + " --verify'")
                 .ifPresent(findings::add);
         return new ServiceDoctor.Result(List.copyOf(findings), warnings);
     }
@@ -75,8 +82,11 @@ public record CopyDoctor(StateReader state, ClusterConfig config, CopyMonitor co
     /** The latest backup or drill, if it has failed. An upgrade's backup makes up for a failed one. */
     private Optional<Doctor.Finding> failed(String cluster, boolean drill, Enum<?> code, String advice) {
         return Lists.reverse(state.get().inOrder()).stream()
-                .filter(r -> r.plan().cluster().equals(cluster) && r.plan().options().verify() == drill)
-                .filter(r -> isFailedBackup(r) || (r.status() instanceof RolloutStatus.Succeeded && (drill || !r.plan().nodesWith(Phase.BACKUP).isEmpty())))
+                .filter(r ->
+                        r.plan().cluster().equals(cluster) && r.plan().options().verify() == drill)
+                .filter(r -> isFailedBackup(r)
+                        || (r.status() instanceof RolloutStatus.Succeeded
+                                && (drill || !r.plan().nodesWith(Phase.BACKUP).isEmpty())))
                 .findFirst()
                 .filter(CopyDoctor::isFailedBackup)
                 .map(r -> new Doctor.Finding(
@@ -85,7 +95,10 @@ public record CopyDoctor(StateReader state, ClusterConfig config, CopyMonitor co
                         "",
                         code.name(),
                         RolloutDescriptions.does(r.plan()) + " has failed"
-                                + r.rollbacks().values().stream().findFirst().map(back -> ": " + back.why()).orElse(""),
+                                + r.rollbacks().values().stream()
+                                        .findFirst()
+                                        .map(back -> ": " + back.why())
+                                        .orElse(""),
                         r.status().endedAt(),
                         r.id(),
                         false,

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.runtime.doctor;
 
-import dev.rota.coordinator.rollout.state.RolloutState;
-
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
@@ -23,6 +21,7 @@ import dev.rota.coordinator.plan.ClusterSurvey;
 import dev.rota.coordinator.plan.maintenance.ConfigurationWarnings;
 import dev.rota.coordinator.rollout.state.FirstChange;
 import dev.rota.coordinator.rollout.state.HoldCode;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
@@ -146,7 +145,10 @@ public final class ServiceDoctor {
             if (disagreements.isEmpty()) {
                 return;
             }
-            long releases = report.nodes().values().stream().flatMap(o -> o.version().stream()).distinct().count();
+            long releases = report.nodes().values().stream()
+                    .flatMap(o -> o.version().stream())
+                    .distinct()
+                    .count();
             Optional<String> partition = MembershipCheck.partition(cluster, report.nodes());
             String advice = "see 'rota nodes " + cluster.name()
                     + "', and join the missing nodes with the product's own commands"

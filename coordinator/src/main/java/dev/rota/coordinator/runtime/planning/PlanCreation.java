@@ -1,7 +1,5 @@
 package dev.rota.coordinator.runtime.planning;
 
-import dev.rota.coordinator.domain.plan.Operation;
-
 import dev.rota.contract.protocol.OperationKind;
 import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.version.Version;
@@ -12,6 +10,7 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.Survey;
 import dev.rota.coordinator.domain.monitoring.BaselineProblem;
 import dev.rota.coordinator.domain.monitoring.LoginCoverage;
+import dev.rota.coordinator.domain.plan.Operation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.domain.plan.RestorePolicy;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
@@ -244,7 +243,8 @@ public final class PlanCreation {
         Map<String, Version> recorded = new TreeMap<>();
         // A backup records no node, and may be all that a lost host's cluster has had.
         s.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(cluster.name()) && r.plan().operation() instanceof Operation.Backup)
+                .filter(r ->
+                        r.plan().cluster().equals(cluster.name()) && r.plan().operation() instanceof Operation.Backup)
                 .forEach(r -> r.plan().members().forEach(member -> recorded.put(member.node(), member.version())));
         cluster.nodeNames()
                 .forEach(n -> Optional.ofNullable(s.clusterFacts().recorded().get(n))

@@ -21,7 +21,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-
 /** Writes a stored script as the YAML that {@code rota run} reads. The journal keeps neither the comments nor the layout of the original. */
 public final class ScriptText {
     private static final Pattern PLAIN = Pattern.compile("(?!(?i)null$)\\p{Alnum}[\\w .;/%-]*(?<! )");

@@ -39,9 +39,8 @@ public final class RunAdmission {
         if (windows.isEmpty() && !script.window().isEmpty()) {
             return CalendarAdmission.closed(CalendarAdmission.NO_WINDOW, missing(script), Optional.empty());
         }
-        Optional<Freeze> freeze = freezes(calendar, script).stream()
-                .filter(f -> f.covers(now))
-                .max(Comparator.comparing(Freeze::to));
+        Optional<Freeze> freeze =
+                freezes(calendar, script).stream().filter(f -> f.covers(now)).max(Comparator.comparing(Freeze::to));
         if (freeze.isPresent()) {
             Instant over = freeze.get().to();
             return CalendarAdmission.closed(

@@ -1,10 +1,9 @@
 package dev.rota.coordinator.service.node;
 
-import dev.rota.coordinator.domain.Mode;
-
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.recipe.Recipe;
 import dev.rota.contract.text.Text;
+import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.calendar.GlobalPause;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -131,8 +130,13 @@ public final class NodeReturnService {
                     .setRequestId(UUID.randomUUID().toString())
                     .setCluster(cluster.name());
             boolean alone = cluster.nodes().size() == 1;
-            boolean startRestores = recipe.filter(found -> found.installation().setup().startRestores()).isPresent();
-            String preview = (startRestores ? "restore a backup with the product's own procedure" : "'rota nodes restore " + node + " --dry-run' shows what a restore would replace") + ". When the node serves, repeat this command to complete the host";
+            boolean startRestores = recipe.filter(
+                            found -> found.installation().setup().startRestores())
+                    .isPresent();
+            String preview = (startRestores
+                            ? "restore a backup with the product's own procedure"
+                            : "'rota nodes restore " + node + " --dry-run' shows what a restore would replace")
+                    + ". When the node serves, repeat this command to complete the host";
             if (alone && !q.getSurvived().isEmpty()) {
                 return stopped("its copy was not restored, because data has survived: "
                         + Text.prefix(q.getSurvived(), 500) + ". Start the product on it; otherwise " + preview);
@@ -146,7 +150,8 @@ public final class NodeReturnService {
                         + " repeat this command. If all their hosts were lost, run it on each; then " + preview);
             } else if (recipe.filter(RejoinPlanner::supports).isPresent()) {
                 request.addRejoin(node).setAcceptLoss(true);
-            } else if (startRestores || recipe.filter(found -> found.clustering().dataShared()).isPresent()) {
+            } else if (startRestores
+                    || recipe.filter(found -> found.clustering().dataShared()).isPresent()) {
                 request.setRestart(true).addNodes(node);
             } else {
                 return stopped("the recipe " + cluster.recipe()

@@ -1,19 +1,19 @@
 package dev.rota.coordinator.service.recovery;
 
-import java.util.ArrayList;
-import dev.rota.coordinator.runtime.doctor.Assessment;
+import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.explain.Awaited;
+import dev.rota.coordinator.runtime.doctor.Assessment;
 import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.wire.operator.v1.Explanation;
+import dev.rota.wire.operator.v1.Problem;
+import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyStep;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.rota.wire.operator.v1.Problem;
-import dev.rota.contract.protocol.RefusalCode;
-import dev.rota.wire.operator.v1.Remedy;
-import dev.rota.wire.operator.v1.RemedyStep;
-import dev.rota.coordinator.codec.domain.TimeCodec;
 
 /** Converts an assessment to the messages of the operator API. */
 public final class ProblemViews {
@@ -30,7 +30,10 @@ public final class ProblemViews {
             }
             all.add(b.build());
         }
-        assessment.upkeep().forEach(finding -> all.add(of(finding).toBuilder().setUpkeep(true).build()));
+        assessment
+                .upkeep()
+                .forEach(finding ->
+                        all.add(of(finding).toBuilder().setUpkeep(true).build()));
         return all;
     }
 
@@ -67,20 +70,29 @@ public final class ProblemViews {
     /** Lets the explanation of an idle cluster, or of its node, say what needs an operator. One that waits for an agent or a product keeps that. */
     public static Explanation explained(Explanation why, List<Problem> problems) {
         List<Problem> own = problems.stream()
-                .filter(p -> why.getNode().isEmpty() || p.getNode().equals(why.getNode()) || (p.getNode().isEmpty() && !p.getUpkeep()))
+                .filter(p -> why.getNode().isEmpty()
+                        || p.getNode().equals(why.getNode())
+                        || (p.getNode().isEmpty() && !p.getUpkeep()))
                 .toList();
         Explanation.Builder b = why.toBuilder().clearEvidence();
         boolean namesCause = !own.isEmpty() && why.getCode().isEmpty();
         if (namesCause) {
             Problem first = own.get(0);
-            b.setCode(first.getCode()).setNode(first.getNode().isEmpty() ? why.getNode() : first.getNode()).clearOutcome()
-                    .setCause(first.getSentence()).setWaitingFor(Awaited.operator(first.getSentence()).sentence());
-            b.addAnswersBuilder().setName("doctor").setEffect("list the problems, each with its advice").setCommand("rota doctor " + first.getCluster());
+            b.setCode(first.getCode())
+                    .setNode(first.getNode().isEmpty() ? why.getNode() : first.getNode())
+                    .clearOutcome()
+                    .setCause(first.getSentence())
+                    .setWaitingFor(Awaited.operator(first.getSentence()).sentence());
+            b.addAnswersBuilder()
+                    .setName("doctor")
+                    .setEffect("list the problems, each with its advice")
+                    .setCommand("rota doctor " + first.getCluster());
         }
         for (Problem p : own) {
             boolean isCause = namesCause && p.equals(own.get(0));
             boolean answersHaveAdvice = best(p.getRemediesList()).isPresent();
-            String line = Stream.of(isCause ? "" : p.getCode() + ": " + p.getSentence(), answersHaveAdvice ? "" : p.getAdvice())
+            String line = Stream.of(
+                            isCause ? "" : p.getCode() + ": " + p.getSentence(), answersHaveAdvice ? "" : p.getAdvice())
                     .filter(part -> !part.isEmpty())
                     .collect(Collectors.joining("; "));
             if (!line.isEmpty()) {

@@ -1,9 +1,8 @@
 package dev.rota.coordinator.service.recovery;
 
-import dev.rota.coordinator.runtime.advice.model.Direction;
-
 import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.runtime.advice.Advice;
+import dev.rota.coordinator.runtime.advice.model.Direction;
 import dev.rota.coordinator.runtime.advice.model.Downtime;
 import dev.rota.coordinator.runtime.advice.model.Obstacle;
 import dev.rota.coordinator.runtime.advice.model.Remedy;
@@ -53,7 +52,8 @@ public final class RecoveryViews {
         for (Obstacle obstacle : rollbacks.obstacles()) {
             b.addObstaclesBuilder().setCode(obstacle.code()).setSentence(obstacle.sentence());
         }
-        return b.addAllFindings(ProblemViews.of(advice.assessment(), b.getRemediesList())).build();
+        return b.addAllFindings(ProblemViews.of(advice.assessment(), b.getRemediesList()))
+                .build();
     }
 
     private static dev.rota.wire.operator.v1.Remedy.Builder remedy(Advice advice, Remedy remedy) {

@@ -1,24 +1,23 @@
 package dev.rota.coordinator.service.remedy;
 
+import com.google.protobuf.Message;
+import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.approval.ApprovalPolicy;
+import dev.rota.coordinator.runtime.loop.ClusterConfig;
+import dev.rota.coordinator.runtime.loop.Futures;
+import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.service.OperatorApi;
+import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.audit.AuditTrail;
 import dev.rota.coordinator.service.audit.AuditedCall;
-import java.util.function.BiFunction;
-import dev.rota.coordinator.runtime.loop.ClusterConfig;
-import java.util.concurrent.CompletableFuture;
 import java.time.Duration;
-import dev.rota.coordinator.runtime.loop.Futures;
 import java.time.Instant;
-import dev.rota.coordinator.service.OperatorApi;
 import java.util.Optional;
-import dev.rota.coordinator.runtime.loop.Refusal;
-import dev.rota.coordinator.service.RequestGate;
-import dev.rota.coordinator.runtime.loop.StateReader;
-
-import dev.rota.coordinator.security.Identity;
-import dev.rota.coordinator.port.Clock;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Function;
-import com.google.protobuf.Message;
 
 /**
  * What the execution of a remedy uses.
@@ -27,8 +26,13 @@ import com.google.protobuf.Message;
  * @param timer completes after that time
  */
 public record RemedyContext(
-        RequestGate gate, OperatorApi api, StateReader state, ClusterConfig config, Optional<AuditTrail> trail,
-        Function<Duration, CompletableFuture<Void>> timer, Clock clock) {
+        RequestGate gate,
+        OperatorApi api,
+        StateReader state,
+        ClusterConfig config,
+        Optional<AuditTrail> trail,
+        Function<Duration, CompletableFuture<Void>> timer,
+        Clock clock) {
 
     /** Completes after that time, and not on the event loop. */
     CompletableFuture<Boolean> pause(Duration time) {
@@ -37,9 +41,14 @@ public record RemedyContext(
 
     /** Sends a request in an operator's name, unless their rights have ended since they chose the remedy. */
     <Q extends Message, A extends Message> CompletableFuture<A> send(
-            Identity.Operator caller, Instant chosenAt, String method, BiFunction<Identity, Q, CompletableFuture<A>> service, Q request) {
+            Identity.Operator caller,
+            Instant chosenAt,
+            String method,
+            BiFunction<Identity, Q, CompletableFuture<A>> service,
+            Q request) {
         ApprovalPolicy rights = new ApprovalPolicy(state, config);
-        Optional<String> ended = rights.revokedSince(caller.name(), chosenAt).or(() -> rights.endedAtProvider(caller.name()));
+        Optional<String> ended =
+                rights.revokedSince(caller.name(), chosenAt).or(() -> rights.endedAtProvider(caller.name()));
         if (ended.isPresent()) {
             return CompletableFuture.failedFuture(new Refusal(Refusal.Kind.DENIED, ended.get()));
         } else if (trail.isEmpty()) {

@@ -1,41 +1,38 @@
 package dev.rota.coordinator.service.remedy;
 
-import java.util.Comparator;
-
-import dev.rota.wire.operator.v1.RemedyProgress;
-import dev.rota.wire.operator.v1.TakeRemedyRequest;
-
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.concurrent.CopyOnWriteArrayList;
-import dev.rota.contract.text.Digest;
-import java.time.Duration;
-import dev.rota.coordinator.runtime.loop.Futures;
-import dev.rota.wire.operator.v1.GetRecoveryRequest;
-import dev.rota.wire.operator.v1.GetRolloutRequest;
-import java.time.Instant;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Optional;
-import dev.rota.coordinator.plan.PlanResult;
-import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.contract.protocol.RefusalCode;
-import dev.rota.summary.RemedyResults;
-import dev.rota.coordinator.service.request.Requests;
+import dev.rota.contract.text.Digest;
+import dev.rota.contract.text.Text;
+import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
-import java.util.stream.Stream;
-import dev.rota.contract.text.Text;
-
-import dev.rota.wire.operator.v1.Remedy;
-import dev.rota.wire.operator.v1.Rollout;
-import dev.rota.wire.operator.v1.Recovery;
-import dev.rota.wire.operator.v1.RemedyStep;
-import dev.rota.wire.operator.v1.RemedyProgress.State;
+import dev.rota.coordinator.runtime.loop.Futures;
+import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.security.Identity;
+import dev.rota.coordinator.service.request.Requests;
+import dev.rota.summary.RemedyResults;
+import dev.rota.wire.operator.v1.GetRecoveryRequest;
+import dev.rota.wire.operator.v1.GetRolloutRequest;
+import dev.rota.wire.operator.v1.Recovery;
+import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyProgress;
+import dev.rota.wire.operator.v1.RemedyProgress.State;
 import dev.rota.wire.operator.v1.RemedyResult;
+import dev.rota.wire.operator.v1.RemedyStep;
+import dev.rota.wire.operator.v1.Rollout;
+import dev.rota.wire.operator.v1.TakeRemedyRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Takes one remedy, and then the further ways to its goal that need no new consent. It ends when a rollout waits for an operator. Thread-safe. */
 final class RemedyExecution {
@@ -67,7 +64,8 @@ final class RemedyExecution {
         this.caller = caller;
         this.request = request;
         this.steps = new RemedySteps(context, caller, request, context.clock().now());
-        this.progress = RemedyProgress.newBuilder().setId(request.getRequestId()).setState(State.STATE_RUNNING);
+        this.progress =
+                RemedyProgress.newBuilder().setId(request.getRequestId()).setState(State.STATE_RUNNING);
     }
 
     /** {@code accepted} runs before the first step that changes something. */
@@ -100,12 +98,18 @@ final class RemedyExecution {
                 .filter(r -> r.getStepsCount() > 0 && r.getName().equals(shown.getName()))
                 // Nobody has read the terms of an unattended choice, and those of a running rollout keep changing.
                 .filter(r -> RemedyGoal.sameTerms(r, shown) || !request.getAttended())
-                .filter(r -> !r.hasPrecondition() || shown.getPrecondition().getBlocks() || r.getPrecondition().equals(shown.getPrecondition()))
+                .filter(r -> !r.hasPrecondition()
+                        || shown.getPrecondition().getBlocks()
+                        || r.getPrecondition().equals(shown.getPrecondition()))
                 .min(Comparator.comparing(r -> !RemedyGoal.sameTerms(r, shown)))
-                .orElseThrow(() -> new Refusal(Refusal.Kind.REFUSED, RefusalCode.NOT_NOW,
+                .orElseThrow(() -> new Refusal(
+                        Refusal.Kind.REFUSED,
+                        RefusalCode.NOT_NOW,
                         request.getCluster() + " has changed since this was shown, so nothing was done"));
         if (now.getPrecondition().getBlocks()) {
-            throw Refusal.of(new PlanResult.Refused(now.getPrecondition().getCode(), "first " + now.getPrecondition().getSentence()));
+            throw Refusal.of(new PlanResult.Refused(
+                    now.getPrecondition().getCode(),
+                    "first " + now.getPrecondition().getSentence()));
         } else if (!now.getLoses().isEmpty() && !request.getAcceptLoss()) {
             throw new Refusal(Refusal.Kind.REFUSED, RefusalCode.DATA_LOST, "this loses " + now.getLoses());
         } else if (now.getNeedsReason() && request.getReason().isBlank()) {
@@ -127,7 +131,9 @@ final class RemedyExecution {
 
     private void send(RemedyGoal goal, List<RemedyStep> left) {
         if (left.isEmpty()) {
-            GetRecoveryRequest q = GetRecoveryRequest.newBuilder().setCluster(request.getCluster()).build();
+            GetRecoveryRequest q = GetRecoveryRequest.newBuilder()
+                    .setCluster(request.getCluster())
+                    .build();
             continueAfter(context.api().recovery().get(caller, q), advice -> judge(goal, advice));
         } else if (replaced) {
             end(State.STATE_STOPPED, "another remedy was chosen meanwhile");
@@ -135,7 +141,11 @@ final class RemedyExecution {
             String id = Text.prefix(Digest.sha256(request.getRequestId()), 32) + "." + sent.incrementAndGet();
             continueAfter(steps.send(left.get(0), id), result -> {
                 update(b -> b.addResults(result));
-                await(goal, result, left.subList(1, left.size()), context.clock().now().plus(ASK_AGAIN));
+                await(
+                        goal,
+                        result,
+                        left.subList(1, left.size()),
+                        context.clock().now().plus(ASK_AGAIN));
             });
         }
     }
@@ -143,14 +153,18 @@ final class RemedyExecution {
     /** Waits for the rollout of a step, and then sends the others. */
     private void await(RemedyGoal goal, RemedyResult result, List<RemedyStep> left, Instant askAgain) {
         Rollout rollout = RemedyResults.rollout(result);
-        Optional<RolloutStatus> status = context.state().get().rollout(rollout.getId()).map(RolloutState::status);
+        Optional<RolloutStatus> status =
+                context.state().get().rollout(rollout.getId()).map(RolloutState::status);
         if (status.isEmpty()) {
             send(goal, left);
             return;
         }
         boolean awaitsCalendar = status.get() instanceof RolloutStatus.WaitingForCalendar;
-        boolean moves = awaitsCalendar || (!status.get().ended() && status.get().waitsSince().isEmpty());
-        boolean patient = !result.hasStopping() || !left.isEmpty() || context.clock().now().isBefore(askAgain);
+        boolean moves = awaitsCalendar
+                || (!status.get().ended() && status.get().waitsSince().isEmpty());
+        boolean patient = !result.hasStopping()
+                || !left.isEmpty()
+                || context.clock().now().isBefore(askAgain);
         if (moves && patient && !replaced) {
             continueAfter(context.pause(awaitsCalendar ? POLL_CALENDAR : POLL), passed -> {
                 var unused = Futures.unchecked(this::requireLeader);
@@ -162,16 +176,20 @@ final class RemedyExecution {
                 ? left.isEmpty() || status.get().ended()
                 : status.get().ended() && !(status.get() instanceof RolloutStatus.Aborted);
         if (result.hasStopping() && !moves && !status.get().label().equals(rollout.getState())) {
-            GetRolloutRequest q = GetRolloutRequest.newBuilder().setRollout(rollout.getId()).build();
+            GetRolloutRequest q =
+                    GetRolloutRequest.newBuilder().setRollout(rollout.getId()).build();
             continueAfter(context.api().rollouts().getAtOnce(caller, q), stopped -> {
-                RemedyResult report = RemedyResult.newBuilder().setStopping(stopped).build();
+                RemedyResult report =
+                        RemedyResult.newBuilder().setStopping(stopped).build();
                 update(b -> b.addResults(report));
                 await(goal, report, left, askAgain);
             });
         } else if (didItsWork) {
             send(goal, left);
         } else {
-            end(State.STATE_STOPPED, "rollout " + rollout.getId() + " is " + status.get().label());
+            end(
+                    State.STATE_STOPPED,
+                    "rollout " + rollout.getId() + " is " + status.get().label());
         }
     }
 
@@ -192,10 +210,16 @@ final class RemedyExecution {
     }
 
     private boolean needsNoConsent(Remedy next) {
-        boolean needsOperator = next.getStepsCount() == 0 || next.hasPrecondition() || next.getNeedsReason() || !next.getDoubt().isEmpty();
+        boolean needsOperator = next.getStepsCount() == 0
+                || next.hasPrecondition()
+                || next.getNeedsReason()
+                || !next.getDoubt().isEmpty();
         boolean lossIsAccepted = next.getLoses().isEmpty() || (request.getAcceptLoss() && !request.getAttended());
-        boolean outageIsAccepted = !RemedyGoal.stopsService(next) || !request.getAttended() || RemedyGoal.stopsService(request.getRemedy());
-        boolean leadsInCircle = taken.size() == MAX_REMEDIES || taken.stream().anyMatch(earlier -> RemedyGoal.sameTerms(earlier, next));
+        boolean outageIsAccepted = !RemedyGoal.stopsService(next)
+                || !request.getAttended()
+                || RemedyGoal.stopsService(request.getRemedy());
+        boolean leadsInCircle =
+                taken.size() == MAX_REMEDIES || taken.stream().anyMatch(earlier -> RemedyGoal.sameTerms(earlier, next));
         return !needsOperator && lossIsAccepted && outageIsAccepted && !leadsInCircle;
     }
 
@@ -209,7 +233,11 @@ final class RemedyExecution {
             synchronized (this) {
                 failure = Optional.of(cause);
             }
-            end(State.STATE_STOPPED, cause instanceof Refusal ? String.valueOf(cause.getMessage()) : "internal error in the coordinator; see its log");
+            end(
+                    State.STATE_STOPPED,
+                    cause instanceof Refusal
+                            ? String.valueOf(cause.getMessage())
+                            : "internal error in the coordinator; see its log");
             return null;
         });
     }
@@ -240,7 +268,9 @@ final class RemedyExecution {
             return CompletableFuture.completedFuture(progress.build());
         }
         return progress.getResultsCount() > known
-                ? CompletableFuture.completedFuture(progress.build().toBuilder().setState(State.STATE_RUNNING).build())
+                ? CompletableFuture.completedFuture(progress.build().toBuilder()
+                        .setState(State.STATE_RUNNING)
+                        .build())
                 : CompletableFuture.failedFuture(failure.get());
     }
 }

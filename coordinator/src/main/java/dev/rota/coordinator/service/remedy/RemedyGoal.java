@@ -1,10 +1,9 @@
 package dev.rota.coordinator.service.remedy;
 
+import dev.rota.wire.operator.v1.Recovery;
+import dev.rota.wire.operator.v1.Remedy;
 import java.util.List;
 import java.util.Optional;
-
-import dev.rota.wire.operator.v1.Remedy;
-import dev.rota.wire.operator.v1.Recovery;
 
 /** What a remedy promises, and the next way to it while that is not observed. */
 record RemedyGoal(Kind kind, Recovery start) {
@@ -41,7 +40,8 @@ record RemedyGoal(Kind kind, Recovery start) {
     boolean isReached(Recovery now) {
         boolean serves = !now.getService().equals("down") && now.getFailingNodesCount() == 0;
         return switch (kind) {
-            case ROLLED_BACK -> serves && now.getRolledBack() && now.getUpgrade().equals(start.getUpgrade());
+            case ROLLED_BACK ->
+                serves && now.getRolledBack() && now.getUpgrade().equals(start.getUpgrade());
             case UNDONE -> serves && now.getUndone() && now.getLaterChange().equals(start.getLaterChange());
             case SOUND -> now.getProblemsCount() == 0;
         };
@@ -50,8 +50,13 @@ record RemedyGoal(Kind kind, Recovery start) {
     /** Empty if there is none, or if another change has come between. */
     Optional<Remedy> next(Recovery now) {
         return switch (kind) {
-            case ROLLED_BACK -> now.getRollbacksList().stream().findFirst().filter(way -> now.getUpgrade().equals(start.getUpgrade()));
-            case UNDONE -> Optional.of(now.getUndo()).filter(way -> now.hasUndo() && now.getLaterChange().equals(start.getLaterChange()));
+            case ROLLED_BACK ->
+                now.getRollbacksList().stream()
+                        .findFirst()
+                        .filter(way -> now.getUpgrade().equals(start.getUpgrade()));
+            case UNDONE ->
+                Optional.of(now.getUndo())
+                        .filter(way -> now.hasUndo() && now.getLaterChange().equals(start.getLaterChange()));
             case SOUND -> Optional.empty();
         };
     }

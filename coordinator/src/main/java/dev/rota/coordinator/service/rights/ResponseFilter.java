@@ -34,7 +34,10 @@ public record ResponseFilter(ClusterRights rights) {
                         .filter(w -> rights.isAffected(w.getScope().getClustersList()))
                         .map(w -> rights.hasAll(w.getScope().getClustersList())
                                 ? w
-                                : w.toBuilder().setScope(own(w.getScope())).setReadOnly(true).build())
+                                : w.toBuilder()
+                                        .setScope(own(w.getScope()))
+                                        .setReadOnly(true)
+                                        .build())
                         .toList())
                 .build();
     }
@@ -44,7 +47,10 @@ public record ResponseFilter(ClusterRights rights) {
                 .filter(f -> rights.isAffected(f.getScope().getClustersList()))
                 .map(f -> rights.hasAll(f.getScope().getClustersList())
                         ? f
-                        : f.toBuilder().setScope(own(f.getScope())).setReadOnly(true).build())
+                        : f.toBuilder()
+                                .setScope(own(f.getScope()))
+                                .setReadOnly(true)
+                                .build())
                 .toList();
     }
 

@@ -1,7 +1,5 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.coordinator.runtime.doctor.Doctor;
-
 import com.google.common.collect.Lists;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.version.Version;
@@ -13,6 +11,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
+import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PolicyConditions;
@@ -107,20 +106,38 @@ public final class AvailableReleaseViews {
     /** The withdrawn releases that run, the policies that need an operator, and the scheduled checks that have failed. Without a name: the policies of unknown clusters. */
     public List<Doctor.Finding> findings(String name) {
         List<Doctor.Finding> problems = new ArrayList<>();
-        config.inventory().cluster(name).ifPresent(c -> withdrawn(c).forEach(sentence -> problems.add(new Doctor.Finding(
-                name, "", RefusalCode.RELEASE_WITHDRAWN.name(), sentence,
-                "upgrade to another release, or roll back; 'rota releases list " + c.recipe() + "' shows the catalogue"))));
+        config.inventory()
+                .cluster(name)
+                .ifPresent(c -> withdrawn(c)
+                        .forEach(sentence -> problems.add(new Doctor.Finding(
+                                name,
+                                "",
+                                RefusalCode.RELEASE_WITHDRAWN.name(),
+                                sentence,
+                                "upgrade to another release, or roll back; 'rota releases list " + c.recipe()
+                                        + "' shows the catalogue"))));
         for (ClusterReleases r : all()) {
             Optional<Inventory.Cluster> cluster = config.inventory().cluster(r.getCluster());
-            boolean sourceFails = r.hasCheckedAt() && !r.getProblem().isEmpty() && cluster.flatMap(config.releases()::interval).isPresent();
+            boolean sourceFails = r.hasCheckedAt()
+                    && !r.getProblem().isEmpty()
+                    && cluster.flatMap(config.releases()::interval).isPresent();
             if (cluster.isEmpty() && name.isEmpty()) {
-                problems.add(new Doctor.Finding(r.getCluster(), "", DiagnosticCode.CONFIGURATION.name(),
-                        "a release policy names the unknown cluster " + r.getCluster(), "correct 'policies' in the configuration, and reload it"));
+                problems.add(new Doctor.Finding(
+                        r.getCluster(),
+                        "",
+                        DiagnosticCode.CONFIGURATION.name(),
+                        "a release policy names the unknown cluster " + r.getCluster(),
+                        "correct 'policies' in the configuration, and reload it"));
             } else if (r.getCluster().equals(name) && sourceFails) {
-                problems.add(new Doctor.Finding(name, "", DiagnosticCode.SOURCE_FAILED.name(),
-                        "the available releases are unknown: " + r.getProblem(), "rota releases check " + name));
+                problems.add(new Doctor.Finding(
+                        name,
+                        "",
+                        DiagnosticCode.SOURCE_FAILED.name(),
+                        "the available releases are unknown: " + r.getProblem(),
+                        "rota releases check " + name));
             } else if (r.getCluster().equals(name) && !r.getPolicyCode().isEmpty()) {
-                problems.add(new Doctor.Finding(name, "", r.getPolicyCode(), "the release policy needs an operator: " + r.getPolicy(), ""));
+                problems.add(new Doctor.Finding(
+                        name, "", r.getPolicyCode(), "the release policy needs an operator: " + r.getPolicy(), ""));
             }
         }
         return problems;

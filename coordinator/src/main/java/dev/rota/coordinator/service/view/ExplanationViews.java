@@ -106,17 +106,26 @@ public final class ExplanationViews {
 
     public Subject subject(Explanation why) {
         String name = why.getSubject();
-        Optional<String> named = config.inventory().clusterOf(name).or(() -> config.inventory().cluster(name)).map(Inventory.Cluster::name);
+        Optional<String> named = config.inventory()
+                .clusterOf(name)
+                .or(() -> config.inventory().cluster(name))
+                .map(Inventory.Cluster::name);
         Optional<String> ofNewest = state.get()
                 .rollout(name)
                 .map(r -> r.plan().cluster())
                 .filter(cluster -> state.get().inOrder().stream()
-                                .dropWhile(r -> !r.id().equals(name))
-                                .filter(r -> r.plan().cluster().equals(cluster))
-                                .count()
-                        == 1 || state.get().active(cluster).filter(r -> r.id().equals(name)).isPresent());
+                                        .dropWhile(r -> !r.id().equals(name))
+                                        .filter(r -> r.plan().cluster().equals(cluster))
+                                        .count()
+                                == 1
+                        || state.get()
+                                .active(cluster)
+                                .filter(r -> r.id().equals(name))
+                                .isPresent());
         return new Subject(
-                ofNewest.or(() -> named).filter(any -> !RefusalCode.JOURNAL.matches(why.getCode())).orElse(""),
+                ofNewest.or(() -> named)
+                        .filter(any -> !RefusalCode.JOURNAL.matches(why.getCode()))
+                        .orElse(""),
                 named.filter(cluster -> state.get().active(cluster).isEmpty()).isPresent());
     }
 
@@ -174,7 +183,8 @@ public final class ExplanationViews {
     private Explanation idle(Inventory.Cluster c) {
         List<Node> nodes = views.nodes(List.of(c)).getNodesList();
         List<Node> out = nodes.stream().filter(n -> !n.getServing()).toList();
-        Explanation.Builder b = RolloutViews.waitingFor(Awaited.nothing("all nodes serve")).toBuilder().setSubject(c.name());
+        Explanation.Builder b = RolloutViews.waitingFor(Awaited.nothing("all nodes serve")).toBuilder()
+                .setSubject(c.name());
         if (out.isEmpty()) {
             b.setState("serving");
         } else if (out.stream().noneMatch(Node::getConnected)) {
@@ -182,7 +192,9 @@ public final class ExplanationViews {
         } else {
             b.setState(out.size() == nodes.size() ? "not serving" : "degraded");
         }
-        out.stream().limit(1).forEach(n -> b.addAnswers(answer("why", "show what that node needs", "rota why " + n.getName())));
+        out.stream()
+                .limit(1)
+                .forEach(n -> b.addAnswers(answer("why", "show what that node needs", "rota why " + n.getName())));
         standstill(b);
         HostExclusion.conflict(state.get(), config.inventory(), c.name(), c.nodeNames())
                 .ifPresent(why -> b.addEvidence("no rollout can start: " + why));

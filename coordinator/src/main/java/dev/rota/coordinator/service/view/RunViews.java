@@ -117,10 +117,14 @@ public final class RunViews {
         }
         if (r.hasFailedUndo()) {
             if (!(r.status() instanceof RunStatus.Stopped)) {
-                b.addAnswers(control(RunControl.RUN_CONTROL_RETRY, "run the failed undo commands again", r.id()).toBuilder().setName("retry undo"));
+                b.addAnswers(
+                        control(RunControl.RUN_CONTROL_RETRY, "run the failed undo commands again", r.id()).toBuilder()
+                                .setName("retry undo"));
             }
             b.addAnswers(
-                    control(RunControl.RUN_CONTROL_CONFIRM, "confirm that you have undone them manually", r.id()).toBuilder().setName("confirm undo"));
+                    control(RunControl.RUN_CONTROL_CONFIRM, "confirm that you have undone them manually", r.id())
+                            .toBuilder()
+                            .setName("confirm undo"));
         }
         if (view.hasHold()) {
             Hold hold = view.getHold();
@@ -149,7 +153,10 @@ public final class RunViews {
                     .build();
         } else if (r.ended() && r.awaitsAnswer()) {
             if (!r.hasFailedUndo()) {
-                b.addAnswers(control(RunControl.RUN_CONTROL_CONFIRM, "confirm that you have dealt with the failure, so that the script runs again", r.id()));
+                b.addAnswers(control(
+                        RunControl.RUN_CONTROL_CONFIRM,
+                        "confirm that you have dealt with the failure, so that the script runs again",
+                        r.id()));
             }
             return b.mergeFrom(RolloutViews.waitingFor(Awaited.operator("the clean-up of the run has failed")))
                     .setCode((r.hasFailedUndo() ? DiagnosticCode.UNDO_FAILED : DiagnosticCode.RUN_FAILED).name())
@@ -185,7 +192,10 @@ public final class RunViews {
 
     private static Explanation awaitedCommand(Explanation.Builder b, Run r, CommandRun command) {
         if (r.strandedCommand().isPresent()) {
-            b.addAnswers(control(RunControl.RUN_CONTROL_CONFIRM, "if you have made sure that the command no longer runs: stop waiting for it", r.id()));
+            b.addAnswers(control(
+                    RunControl.RUN_CONTROL_CONFIRM,
+                    "if you have made sure that the command no longer runs: stop waiting for it",
+                    r.id()));
         }
         String ending = r.abortedCommand().isPresent() && !command.outOfReach() ? "; it has been told to stop" : "";
         return b.setWaitingFor(command.awaited() + ending)
@@ -324,7 +334,10 @@ public final class RunViews {
                     .setSentence(
                             at(r) + " is a manual step: " + r.manualTask().get().text())
                     .setSince(TimeCodec.timestamp(r.work().orElseThrow().since()))
-                    .addAnswers(control(RunControl.RUN_CONTROL_CONFIRM, "confirm that the step is done or not needed, and continue", r.script().name()))
+                    .addAnswers(control(
+                            RunControl.RUN_CONTROL_CONFIRM,
+                            "confirm that the step is done or not needed, and continue",
+                            r.script().name()))
                     .addAllAnswers(abort(r))
                     .build());
         }
@@ -344,12 +357,21 @@ public final class RunViews {
         }
         String name = r.script().name();
         if (r.hasFailedUndo()) {
-            answers.add(control(RunControl.RUN_CONTROL_RETRY, "run the failed undo again; after that, the same command resumes the run", name));
+            answers.add(control(
+                    RunControl.RUN_CONTROL_RETRY,
+                    "run the failed undo again; after that, the same command resumes the run",
+                    name));
         } else if (r.unknownCommand().isPresent()) {
-            answers.add(control(RunControl.RUN_CONTROL_CONFIRM, "if the command has done its work: continue without running it again", name));
+            answers.add(control(
+                    RunControl.RUN_CONTROL_CONFIRM,
+                    "if the command has done its work: continue without running it again",
+                    name));
             answers.add(control(RunControl.RUN_CONTROL_RETRY, "if it has not: run it again, and continue", name));
         } else if (r.script().repeats()) {
-            answers.add(control(RunControl.RUN_CONTROL_RETRY, "fix the cause, then resume at this step; no other run starts until then", name));
+            answers.add(control(
+                    RunControl.RUN_CONTROL_RETRY,
+                    "fix the cause, then resume at this step; no other run starts until then",
+                    name));
         } else {
             answers.add(control(RunControl.RUN_CONTROL_RETRY, "fix the cause, then resume at this step", name));
             answers.add(answer(
@@ -404,7 +426,10 @@ public final class RunViews {
     private static List<Answer> abort(Run r) {
         return r.aborting() || r.cleansUp() || r.ended()
                 ? List.of()
-                : List.of(control(RunControl.RUN_CONTROL_ABORT, "abort the run; completed steps are not undone", r.script().name()));
+                : List.of(control(
+                        RunControl.RUN_CONTROL_ABORT,
+                        "abort the run; completed steps are not undone",
+                        r.script().name()));
     }
 
     /** What a step would do, as it would be planned now. */

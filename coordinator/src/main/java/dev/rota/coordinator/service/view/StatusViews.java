@@ -1,9 +1,5 @@
 package dev.rota.coordinator.service.view;
 
-import java.util.ArrayList;
-import dev.rota.coordinator.runtime.doctor.Doctor;
-import dev.rota.coordinator.service.recovery.ProblemViews;
-
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.version.Version;
 import dev.rota.coordinator.codec.domain.TimeCodec;
@@ -36,15 +32,18 @@ import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.agents.LiveNode;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
 import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
+import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.StateReader;
+import dev.rota.coordinator.service.recovery.ProblemViews;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Node;
 import dev.rota.wire.operator.v1.NodeList;
 import dev.rota.wire.operator.v1.Status;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -195,18 +194,24 @@ public final class StatusViews {
         }
         alarms(c).forEach(alarm -> new Alarm(alarm.code(), alarm.sentence()).addTo(b));
         b.addAllHotFixes(HotFix.sentences(seen.values()));
-        mixed(c).ifPresent(m -> b.setMixedSince(TimeCodec.timestamp(m.since())).setMixedLimitMs((int) m.limit().toMillis()));
+        mixed(c).ifPresent(m -> b.setMixedSince(TimeCodec.timestamp(m.since()))
+                .setMixedLimitMs((int) m.limit().toMillis()));
         return b.build();
     }
 
     /** The alarms of a cluster and of its active rollout. They are part of its assessment. */
     public List<Doctor.Finding> alarms(Inventory.Cluster c) {
         List<Doctor.Finding> all = new ArrayList<>();
-        state.get().active(c.name()).ifPresent(r -> alarms(r).forEach(alarm -> all.add(alarm.finding(c.name(), r.id()))));
+        state.get()
+                .active(c.name())
+                .ifPresent(r -> alarms(r).forEach(alarm -> all.add(alarm.finding(c.name(), r.id()))));
         List<Alarm> others = new ArrayList<>();
-        SmokeAlarmText.of(state.get(), c.name()).forEach(text -> others.add(new Alarm(HoldCode.SMOKE_FAILED.name(), text.sentence())));
+        SmokeAlarmText.of(state.get(), c.name())
+                .forEach(text -> others.add(new Alarm(HoldCode.SMOKE_FAILED.name(), text.sentence())));
         others.addAll(new ModuleWarnings(state, moduleWatch, c).alarms());
-        releases().withdrawn(c).forEach(sentence -> others.add(new Alarm(RefusalCode.RELEASE_WITHDRAWN.name(), sentence)));
+        releases()
+                .withdrawn(c)
+                .forEach(sentence -> others.add(new Alarm(RefusalCode.RELEASE_WITHDRAWN.name(), sentence)));
         mixed(c).filter(m -> m.tooLong(clock.now()))
                 .ifPresent(m -> others.add(new Alarm(DiagnosticCode.MIXED_TOO_LONG.name(), m.sentence(clock.now()))));
         others.forEach(alarm -> all.add(alarm.finding(c.name(), "")));
@@ -215,7 +220,10 @@ public final class StatusViews {
 
     /** The recorded mix of versions, unless an operator has since moved all nodes to one version. */
     private Optional<MixedVersions> mixed(Inventory.Cluster c) {
-        long versions = agents.observations(c).values().stream().flatMap(o -> o.version().stream()).distinct().count();
+        long versions = agents.observations(c).values().stream()
+                .flatMap(o -> o.version().stream())
+                .distinct()
+                .count();
         boolean now = versions > 1 || state.get().active(c.name()).isPresent();
         return MixedVersions.of(state.get(), c.name()).filter(m -> now);
     }

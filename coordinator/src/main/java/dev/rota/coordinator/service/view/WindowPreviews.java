@@ -98,7 +98,8 @@ public final class WindowPreviews {
                         && wanted.test(s.script())
                         && s.script().window().equals(piece.window().name()))
                 .filter(s -> !piece.opening().from().isBefore(s.dueFrom()))
-                .filter(s -> RunAdmission.unfrozen(calendar, s.script(), List.of(piece.opening()).iterator(), now)
+                .filter(s -> RunAdmission.unfrozen(
+                                calendar, s.script(), List.of(piece.opening()).iterator(), now)
                         .isPresent())
                 .map(StandingScript::name)
                 .filter(name ->

@@ -1,19 +1,17 @@
 package dev.rota.coordinator.web.view;
 
+import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
+import dev.rota.coordinator.service.recovery.RemedyText;
+import dev.rota.summary.ProblemSummaries;
+import dev.rota.wire.operator.v1.Cluster;
+import dev.rota.wire.operator.v1.Problem;
+import dev.rota.wire.operator.v1.Status;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import com.google.common.collect.Lists;
 import java.util.Optional;
-import dev.rota.summary.ProblemSummaries;
-import dev.rota.coordinator.service.recovery.RemedyText;
 import java.util.Set;
-
-import dev.rota.coordinator.service.console.ConsoleQueries.Summary;
-import dev.rota.wire.operator.v1.Cluster;
-import dev.rota.wire.operator.v1.Problem;
-import dev.rota.wire.operator.v1.Status;
 
 /**
  * A card for something that needs an operator. The trouble of a cluster is one card.
@@ -33,7 +31,12 @@ public record Attention(String tone, String title, String text, String href, Str
             c.getProblemsList().stream().filter(Problem::getUpkeep).forEach(upkeep::add);
             String pending = c.getFinalizePending();
             if (!pending.isEmpty()) {
-                all.add(new Attention("warn", pending + " is not finalized", "", Links.rollout(pending), "rota rollouts finalize " + pending));
+                all.add(new Attention(
+                        "warn",
+                        pending + " is not finalized",
+                        "",
+                        Links.rollout(pending),
+                        "rota rollouts finalize " + pending));
             }
         }
         plans.stream()
@@ -55,15 +58,20 @@ public record Attention(String tone, String title, String text, String href, Str
     }
 
     private static Optional<Attention> trouble(Cluster c) {
-        List<Problem> problems = c.getProblemsList().stream().filter(p -> !p.getUpkeep()).toList();
+        List<Problem> problems =
+                c.getProblemsList().stream().filter(p -> !p.getUpkeep()).toList();
         if (problems.isEmpty()) {
             return Optional.empty();
         }
         List<String> lines = new ArrayList<>(ProblemSummaries.shortened(problems, Problem::getSentence));
-        lines.add(c.hasRemedy() ? "Next: " + RemedyText.effect(c.getRemedy()) : problems.get(0).getAdvice());
+        lines.add(
+                c.hasRemedy()
+                        ? "Next: " + RemedyText.effect(c.getRemedy())
+                        : problems.get(0).getAdvice());
         String rollout = c.getActiveRollout();
         boolean ofRollout = !rollout.isEmpty() && problems.get(0).getRollout().equals(rollout);
-        boolean urgent = c.getActiveRolloutState().equals("held") || problems.stream().anyMatch(Problem::getAffectsUsers);
+        boolean urgent =
+                c.getActiveRolloutState().equals("held") || problems.stream().anyMatch(Problem::getAffectsUsers);
         String overview = ofRollout ? "rota why " + rollout : "rota recover " + c.getName();
         return Optional.of(new Attention(
                 urgent ? "bad" : "warn",

@@ -138,7 +138,9 @@ public final class Formats {
         if (!script.hasNext() || script.getState().equals("blocked")) {
             return "none";
         }
-        return TimeCodec.instant(script.getNext()).isAfter(now) ? format.apply(script.getNext()) : "in the current opening";
+        return TimeCodec.instant(script.getNext()).isAfter(now)
+                ? format.apply(script.getNext())
+                : "in the current opening";
     }
 
     /** What a window or freeze applies to. */

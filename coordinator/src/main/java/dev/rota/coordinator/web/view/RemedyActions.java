@@ -1,17 +1,16 @@
 package dev.rota.coordinator.web.view;
 
-import java.util.Optional;
-import dev.rota.summary.RemedyResults;
-import dev.rota.wire.operator.v1.RemedyResult;
-
 import dev.rota.contract.text.Digest;
 import dev.rota.coordinator.service.recovery.RemedyText;
+import dev.rota.summary.RemedyResults;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyResult;
 import dev.rota.wire.operator.v1.RemedyStep;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The buttons for the adviser's remedies. */
 public final class RemedyActions {
@@ -74,6 +73,8 @@ public final class RemedyActions {
         if (result.hasStored()) {
             return Optional.of(Links.plan(result.getStored().getId()));
         }
-        return Optional.of(RemedyResults.rollout(result).getId()).filter(id -> !id.isEmpty()).map(Links::rollout);
+        return Optional.of(RemedyResults.rollout(result).getId())
+                .filter(id -> !id.isEmpty())
+                .map(Links::rollout);
     }
 }

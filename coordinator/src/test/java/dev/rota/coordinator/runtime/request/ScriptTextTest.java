@@ -67,7 +67,8 @@ class ScriptTextTest {
     void aDefaultThatHasChangedSinceIsSpelledOut() {
         Script script = stored(SUNDAY, CAREFUL);
 
-        assertThat(stored(printed(script, PlanDefaults.NONE), PlanDefaults.NONE)).isEqualTo(script);
+        assertThat(stored(printed(script, PlanDefaults.NONE), PlanDefaults.NONE))
+                .isEqualTo(script);
     }
 
     @ParameterizedTest
@@ -98,7 +99,18 @@ class ScriptTextTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"null", "~", "true", "a: b # c", "- [x], {y}", "*a &b !c", "\"it's\" \\n $1", "a\nb\tc", "Grüße 🙂", "a\u202eb"})
+            strings = {
+                "null",
+                "~",
+                "true",
+                "a: b # c",
+                "- [x], {y}",
+                "*a &b !c",
+                "\"it's\" \\n $1",
+                "a\nb\tc",
+                "Grüße 🙂",
+                "a\u202eb"
+            })
     void aTextStaysThatText(String text) {
         Script script = Scripts.script("a", Scripts.manual(text));
 

@@ -107,7 +107,8 @@ class ModuleWarningsTest {
         abortedHalfway();
 
         assertThat(why("chat").getProblemsList())
-                .anySatisfy(p -> assertThat(p.getSentence() + p.getAdvice()).contains("n2, n3 aaaa; n1 bbbb", COMPLETE, ROLL_BACK));
+                .anySatisfy(p -> assertThat(p.getSentence() + p.getAdvice())
+                        .contains("n2, n3 aaaa; n1 bbbb", COMPLETE, ROLL_BACK));
         assertThat(why("r1").getCode()).isEqualTo("MODULES_DIFFER");
         assertThat(why("r1").getWaitingFor()).startsWith("an operator");
         assertThat(commands(why("r1"))).containsExactly(COMPLETE, ROLL_BACK);

@@ -1,19 +1,18 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.coordinator.web.view.Attention;
-import org.junit.jupiter.params.provider.CsvSource;
-import dev.rota.wire.operator.v1.GetStatusRequest;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.rota.wire.operator.v1.RemedyProgress;
-import org.junit.jupiter.api.Test;
-
 import static dev.rota.coordinator.runtime.loop.Futures.unchecked;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rota.coordinator.web.view.Attention;
+import dev.rota.wire.operator.v1.GetStatusRequest;
 import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyProgress;
 import dev.rota.wire.operator.v1.Status;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** One account of a cluster in all views, and remedies that the coordinator takes to their end. */
 class AssessmentTest {
@@ -34,7 +33,11 @@ class AssessmentTest {
 
     @Test
     void aSoundClusterNeedsNoOperator() {
-        RollbackCommandTest.after("downgrade restore", "up; settle", s -> assertThat(new ViewOracle(s.world(), s.session().client()).check()).isEmpty());
+        RollbackCommandTest.after(
+                "downgrade restore",
+                "up; settle",
+                s -> assertThat(new ViewOracle(s.world(), s.session().client()).check())
+                        .isEmpty());
     }
 
     @Test
@@ -50,21 +53,23 @@ class AssessmentTest {
             s.run("settle");
 
             assertThat(s.world().shop().servers()).allMatch(server -> server.running == 1 && !server.drained);
-            assertThat(unchecked(() -> remedies.follow(rollback, begun)).getState()).isEqualTo(RemedyProgress.State.STATE_SUCCEEDED);
+            assertThat(unchecked(() -> remedies.follow(rollback, begun)).getState())
+                    .isEqualTo(RemedyProgress.State.STATE_SUCCEEDED);
         });
     }
 
     @Test
     void aHeldPartStopsTheRemedy() {
-        RollbackCommandTest.after("downgrade restore", HALF_UPGRADED + "; up; settle; fail install FAILS_BEFORE_EFFECT", s -> {
-            RemedyCommands remedies = s.session().commands().remedies();
-            Remedy rollback = remedies.advice("shop").getRollbacks(0);
+        RollbackCommandTest.after(
+                "downgrade restore", HALF_UPGRADED + "; up; settle; fail install FAILS_BEFORE_EFFECT", s -> {
+                    RemedyCommands remedies = s.session().commands().remedies();
+                    Remedy rollback = remedies.advice("shop").getRollbacks(0);
 
-            RemedyProgress ended = unchecked(() -> remedies.follow(rollback, remedies.take(rollback)));
+                    RemedyProgress ended = unchecked(() -> remedies.follow(rollback, remedies.take(rollback)));
 
-            assertThat(ended.getState()).isEqualTo(RemedyProgress.State.STATE_STOPPED);
-            assertThat(s.rollouts()).last().isEqualTo("shop-3 held");
-        });
+                    assertThat(ended.getState()).isEqualTo(RemedyProgress.State.STATE_STOPPED);
+                    assertThat(s.rollouts()).last().isEqualTo("shop-3 held");
+                });
     }
 
     @Test
@@ -81,6 +86,10 @@ class AssessmentTest {
     }
 
     private static Status status(Scripted s) {
-        return unchecked(() -> s.session().client().call("GetStatus", (to, id) -> to.api().status().getStatus(Client.ADMIN, GetStatusRequest.getDefaultInstance())));
+        return unchecked(() -> s.session()
+                .client()
+                .call(
+                        "GetStatus",
+                        (to, id) -> to.api().status().getStatus(Client.ADMIN, GetStatusRequest.getDefaultInstance())));
     }
 }

@@ -49,13 +49,14 @@ class HotFixTest {
 
     @Test
     void notificationsUseTheWordsOfTheOperation() {
-        after(FIX + "; rota rollback shop; settle; fail backup FAILS_BEFORE_EFFECT; rota backup shop --apply; settle", s -> assertThat(
-                        s.world().committed().inOrder())
-                .map(RolloutDescriptions::finished)
-                .satisfiesExactly(
-                        reload -> assertThat(reload).startsWith("the reload of cart from "),
-                        undo -> assertThat(undo).startsWith("the undo of the reload shop-1 (cart) in shop"),
-                        backup -> assertThat(backup).startsWith("the backup of shop failed on n")));
+        after(
+                FIX + "; rota rollback shop; settle; fail backup FAILS_BEFORE_EFFECT; rota backup shop --apply; settle",
+                s -> assertThat(s.world().committed().inOrder())
+                        .map(RolloutDescriptions::finished)
+                        .satisfiesExactly(
+                                reload -> assertThat(reload).startsWith("the reload of cart from "),
+                                undo -> assertThat(undo).startsWith("the undo of the reload shop-1 (cart) in shop"),
+                                backup -> assertThat(backup).startsWith("the backup of shop failed on n")));
     }
 
     @Test

@@ -1,21 +1,20 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.wire.operator.v1.FollowRemedyRequest;
-import dev.rota.wire.operator.v1.RemedyProgress;
-import dev.rota.summary.RemedyResults;
-import dev.rota.wire.operator.v1.TakeRemedyRequest;
-
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.service.recovery.RemedyText;
 import dev.rota.coordinator.sim.Breach;
+import dev.rota.summary.RemedyResults;
+import dev.rota.wire.operator.v1.FollowRemedyRequest;
 import dev.rota.wire.operator.v1.GetRecoveryRequest;
 import dev.rota.wire.operator.v1.Obstacle;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
+import dev.rota.wire.operator.v1.RemedyProgress;
 import dev.rota.wire.operator.v1.RemedyStep;
+import dev.rota.wire.operator.v1.TakeRemedyRequest;
 import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -162,14 +161,27 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
 
     /** Returns once the coordinator has begun. */
     RemedyProgress take(Remedy remedy) throws Refusal {
-        return client.call("TakeRemedy", (s, id) -> s.remedies().take(Client.ADMIN, TakeRemedyRequest.newBuilder()
-                .setRequestId(id).setCluster(cluster(remedy)).setRemedy(remedy).setAttended(true).build()));
+        return client.call(
+                "TakeRemedy",
+                (s, id) -> s.remedies()
+                        .take(
+                                Client.ADMIN,
+                                TakeRemedyRequest.newBuilder()
+                                        .setRequestId(id)
+                                        .setCluster(cluster(remedy))
+                                        .setRemedy(remedy)
+                                        .setAttended(true)
+                                        .build()));
     }
 
     private String cluster(Remedy remedy) {
         RemedyStep first = remedy.getSteps(0);
         return first.hasControl()
-                ? world.committed().rollout(first.getControl().getRollout()).orElseThrow().plan().cluster()
+                ? world.committed()
+                        .rollout(first.getControl().getRollout())
+                        .orElseThrow()
+                        .plan()
+                        .cluster()
                 : first.getPlan().getCluster() + first.getRepair().getCluster();
     }
 
@@ -179,7 +191,11 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
         String cluster = cluster(remedy);
         for (int round = 0; round < 2 * ROUNDS && progress.getState() == RemedyProgress.State.STATE_RUNNING; round++) {
             world.settle();
-            FollowRemedyRequest q = FollowRemedyRequest.newBuilder().setCluster(cluster).setId(begun.getId()).setKnown(progress.getResultsCount()).build();
+            FollowRemedyRequest q = FollowRemedyRequest.newBuilder()
+                    .setCluster(cluster)
+                    .setId(begun.getId())
+                    .setKnown(progress.getResultsCount())
+                    .build();
             try {
                 progress = client.call("FollowRemedy", (s, id) -> s.remedies().follow(Client.ADMIN, q));
             } catch (Refusal no) {
@@ -191,7 +207,8 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
         }
         world.settle();
         boolean ownWorkIsOpen = progress.getResultsList().stream()
-                .flatMap(result -> world.committed().rollout(RemedyResults.rollout(result).getId()).stream())
+                .flatMap(result ->
+                        world.committed().rollout(RemedyResults.rollout(result).getId()).stream())
                 .anyMatch(r -> !r.status().ended());
         if (progress.getState() == RemedyProgress.State.STATE_SUCCEEDED && ownWorkIsOpen) {
             throw new Breach("a remedy reports a success that is false", remedy.getName());
@@ -206,7 +223,8 @@ record RemedyCommands(OperatorWorld world, Client client, Commands commands) {
         String asking = world.committed().rolloutOrder().size() % 2 == 1 ? " --pause-when-prepared" : "";
         // The oracles learn of a loss or a statement from its command line.
         boolean byCoordinator = remedy.getLoses().isEmpty()
-                && remedy.getStepsList().stream().allMatch(step -> step.hasControl() || step.hasPlan() || step.hasRepair())
+                && remedy.getStepsList().stream()
+                        .allMatch(step -> step.hasControl() || step.hasPlan() || step.hasRepair())
                 && !remedy.getNeedsReason();
         if (byCoordinator) {
             follow(remedy, take(remedy));

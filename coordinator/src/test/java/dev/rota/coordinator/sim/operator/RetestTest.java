@@ -146,8 +146,8 @@ class RetestTest {
             s.run("fail-smoke n2", "sleep 140");
             assertThat(Attention.of(status(s), List.of(), List.of()))
                     .singleElement()
-                    .satisfies(
-                            item -> assertThat(item.text()).contains("n2 fails the smoke test 'checkout'", "rota rollback shop"));
+                    .satisfies(item -> assertThat(item.text())
+                            .contains("n2 fails the smoke test 'checkout'", "rota rollback shop"));
             NodeList nodes = Futures.unchecked(() -> new Client(s.world())
                     .call(
                             "ListNodes",

@@ -1,9 +1,5 @@
 package dev.rota.coordinator.sim.operator;
 
-import java.util.Optional;
-import dev.rota.coordinator.service.remedy.RemedyContext;
-import dev.rota.coordinator.service.remedy.RemedyService;
-
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -20,8 +16,11 @@ import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.access.IdentityService;
 import dev.rota.coordinator.service.audit.ApprovalService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
+import dev.rota.coordinator.service.remedy.RemedyContext;
+import dev.rota.coordinator.service.remedy.RemedyService;
 import dev.rota.coordinator.service.review.ReviewService;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** The service layer of one coordinator, wired as the program wires it behind gRPC. */
@@ -52,7 +51,8 @@ record Services(
                         gate, new ApprovalCommands(state, c.config(), c.proposer(), c.clock()), api.plans()),
                 new ReviewService(gate, state, reviews, c.clock()),
                 new RehearsalService(gate, state, c.rehearsals()),
-                new RemedyService(new RemedyContext(gate, api, state, c.config(), Optional.empty(), c::delay, c.clock())),
+                new RemedyService(
+                        new RemedyContext(gate, api, state, c.config(), Optional.empty(), c::delay, c.clock())),
                 new IdentityService(gate, new AccessRecords(state, c.proposer(), c.members()), c.clock()),
                 OperatorWiring.sources(
                         c, c.startReleases(source, catalogue, catalogue::notes, operations, direct), direct));

@@ -145,9 +145,9 @@ final class Session {
                     follower.rollBack();
                 }
                 ViewOracle views = new ViewOracle(session.world, session.client);
-            views.check();
-            remedies = follower.recover();
-            views.check();
+                views.check();
+                remedies = follower.recover();
+                views.check();
             } catch (Breach e) {
                 rule = e.rule();
                 detail = e.getMessage() + "\n" + session.world.shop();

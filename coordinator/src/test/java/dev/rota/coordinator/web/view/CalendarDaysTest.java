@@ -20,7 +20,10 @@ class CalendarDaysTest {
 
     private static PreviewedOpening.Builder opening(String window, int from, int to) {
         return PreviewedOpening.newBuilder()
-                .setOpening(Opening.newBuilder().setWindow(window).setFrom(hour(from)).setTo(hour(to)));
+                .setOpening(Opening.newBuilder()
+                        .setWindow(window)
+                        .setFrom(hour(from))
+                        .setTo(hour(to)));
     }
 
     @Test

@@ -63,7 +63,8 @@ class RolloutActionTest {
         Rollout.Builder held = Rollout.newBuilder().setId("chat-1");
         held.getHoldBuilder().setCode("STEP_FAILED");
 
-        for (List<String> ranking : List.of(List.of("retry", "rollback", "abort"), List.of("abort", "rollback", "retry"))) {
+        for (List<String> ranking :
+                List.of(List.of("retry", "rollback", "abort"), List.of("abort", "rollback", "retry"))) {
             Explanation.Builder why = Explanation.newBuilder();
             ranking.forEach(name -> why.addAnswersBuilder().setName(name));
 
@@ -75,7 +76,8 @@ class RolloutActionTest {
 
     @Test
     void theStepsOfARemedyDecideWhereItsButtonLeads() {
-        Rollout rollout = Rollout.newBuilder().setId("chat-1").setCluster("chat").build();
+        Rollout rollout =
+                Rollout.newBuilder().setId("chat-1").setCluster("chat").build();
         Explanation.Builder why = Explanation.newBuilder();
         Remedy.Builder remedy = why.addAnswersBuilder()
                 .setName("rollback")

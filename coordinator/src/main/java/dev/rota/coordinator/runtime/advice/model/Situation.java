@@ -1,7 +1,5 @@
 package dev.rota.coordinator.runtime.advice.model;
 
-import dev.rota.coordinator.runtime.doctor.Assessment;
-
 import com.google.common.collect.Lists;
 import dev.rota.contract.protocol.Activation;
 import dev.rota.contract.protocol.Phase;
@@ -32,6 +30,7 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
+import dev.rota.coordinator.runtime.doctor.Assessment;
 import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.request.OriginalRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;

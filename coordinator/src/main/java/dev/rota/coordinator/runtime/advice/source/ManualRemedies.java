@@ -43,7 +43,8 @@ public record ManualRemedies(Situation s) {
 
     private boolean needsOperator(Doctor.Finding finding) {
         boolean hasOwnRemedy = finding.repairable() || RefusalCode.DRIFT.matches(finding.code());
-        boolean onlyMixed = finding.is(RefusalCode.MIXED_VERSIONS) && s.releases().size() == 2;
+        boolean onlyMixed =
+                finding.is(RefusalCode.MIXED_VERSIONS) && s.releases().size() == 2;
         if (hasOwnRemedy || onlyMixed || finding.advice().isEmpty()) {
             return false;
         }

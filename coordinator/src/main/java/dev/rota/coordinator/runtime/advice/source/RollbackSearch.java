@@ -302,7 +302,9 @@ public final class RollbackSearch {
             left.removeAll(following);
             next = next.after(upgrade.parts().get(earlier).id(), following, previous);
         }
-        String effect = remedy.effect() + (remedy.continuesRollout() ? ", and then" : ", first on " + NameLists.text(returned) + " and then on") + " the nodes that were upgraded earlier";
+        String effect = remedy.effect()
+                + (remedy.continuesRollout() ? ", and then" : ", first on " + NameLists.text(returned) + " and then on")
+                + " the nodes that were upgraded earlier";
         return left.isEmpty() ? Optional.of(remedy.withPartial(true).withEffect(effect)) : Optional.empty();
     }
 
