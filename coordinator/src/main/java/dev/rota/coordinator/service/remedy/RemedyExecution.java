@@ -155,7 +155,10 @@ final class RemedyExecution {
         Rollout rollout = RemedyResults.rollout(result);
         Optional<RolloutStatus> status =
                 context.state().get().rollout(rollout.getId()).map(RolloutState::status);
-        if (status.isEmpty()) {
+        if (result.hasStored()) {
+            end(State.STATE_UNFINISHED, "plan " + result.getStored().getId() + " is stored, and cannot start yet");
+            return;
+        } else if (status.isEmpty()) {
             send(goal, left);
             return;
         }
