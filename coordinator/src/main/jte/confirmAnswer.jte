@@ -10,7 +10,7 @@
 @param boolean needsReason
 @template.part.layout(frame = frame, title = action.label() + "?", content = @`
   <h1>${action.label()}?</h1>
-  <p class="subtitle">${rollout.getId()}: ${arrows(RolloutFacts.title(rollout))}, ${rollout.getState()}</p>
+  <p class="subtitle">${rollout.getId()}: ${arrows(rollout.getDescription())}, ${rollout.getState()}</p>
   <section class="card edge bad">
     <h2>${sentence(action.effect())}</h2>
     @if(rollout.hasHold())

@@ -24,7 +24,7 @@
 <body>
 <main>
   <h1>Rollout ${rollout.getId()} @template.part.badge(state = RolloutFacts.state(rollout))</h1>
-  <p class="subtitle">${rollout.getCluster()} · ${rollout.getProduct()} ${arrows(RolloutFacts.title(rollout))}, ${rollout.getMode()}</p>
+  <p class="subtitle">${rollout.getCluster()} · ${rollout.getProduct()} ${arrows(rollout.getDescription())}, ${rollout.getMode()}</p>
   @if(!rollout.hasEndedAt())
     <section class="card edge warn">
       <h2>The rollout had not ended when this report was written</h2>

@@ -31,7 +31,7 @@
 @template.part.layout(frame = frame, title = rollout.getId() + " " + state, refreshMs = rollout.hasEndedAt() ? 10000 : 1000, content = @`
   <h1 id="heading" data-live>${rollout.getId()} <span id="state" class="badge ${tone(state)}">${state}</span></h1>
   <p class="subtitle"><a href="${Links.cluster(rollout.getCluster())}">${rollout.getCluster()}</a> ·
-    ${rollout.getProduct()} ${arrows(RolloutFacts.title(rollout))}, ${rollout.getMode()} ·
+    ${rollout.getProduct()} ${arrows(rollout.getDescription())}, ${rollout.getMode()} ·
     started by ${rollout.getStartedBy()}, ${time(rollout.getStartedAt())} ·
     @if(context.planKept())<a href="${Links.plan(rollout.getPlanId())}">plan</a> ·@endif
     <a href="${path}/report">report</a>@if(!rollout.getOperation().equals("self-upgrade")) ·

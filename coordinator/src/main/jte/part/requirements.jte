@@ -6,7 +6,7 @@
 @for(var r : all)
   @if(!r.getState().equals("met"))
     <%-- These sentences only say what the button below them does. --%>
-    !{boolean repeats = brief && List.of("REVIEW_REQUIRED", "APPROVAL_REQUIRED").contains(r.getCode()) && r.getAnswersList().stream().anyMatch(a -> r.getSentence().contains(a.getCommand()));}
+    !{boolean repeats = brief && List.of("REVIEW_REQUIRED", "APPROVAL_REQUIRED").contains(r.getCode()) && r.getAnswersCount() > 0;}
     <p><span class="badge warn">${r.getName()}: ${r.getState().replace('-', ' ')}</span>@if(!repeats) ${sentence(r.getSentence())} <code>${r.getCode()}</code>@endif</p>
   @endif
 @endfor

@@ -8,7 +8,8 @@ join_options=()
 
 # Makes a host what the guide requires: Rota's package is installed, and Docker if the product needs it.
 empty_host() {
-    if [ -d /etc/docker ]; then systemctl stop docker.socket docker && rm -rf /var/lib/docker/*; fi
+    # Docker's storage outlives the loss, so the old containers have started again and written to their mounts.
+    if [ -d /etc/docker ]; then systemctl stop docker.socket docker && rm -rf /var/lib/docker/* /srv/project/* /opt/sea*; fi
     if [ -n "${packages:-}" ]; then apt-get -y purge "${packages[@]}"; fi
     install_units
 }

@@ -43,10 +43,7 @@ public final class PlanSummary {
     /** What the plan changes. */
     public static String change(Plan plan) {
         if (keepsReleaseAndData(plan.getOperation()) || plan.getOperation().equals(OperationKind.RESTORE.label())) {
-            // An older coordinator sends no description.
-            String undo = plan.getRollbackOf().isEmpty() ? "" : " to roll back " + plan.getRollbackOf();
-            String what = plan.getDescription().isEmpty() ? plan.getOperation() + undo : plan.getDescription();
-            return what
+            return plan.getDescription()
                     + (plan.getRejoinsCount() > 0
                             ? "; with the other nodes' data and version "
                             : "; the version stays ")

@@ -33,14 +33,7 @@ public final class RolloutFacts {
 
     private RolloutFacts() {}
 
-    /** What it does. An older coordinator sends no description. */
-    public static String title(Rollout rollout) {
-        return rollout.getDescription().isEmpty()
-                ? (rollout.getOperation() + " " + rollout.getFrom() + " -> " + rollout.getTo()).strip()
-                : rollout.getDescription();
-    }
-
-    /** What the title does not say about its releases; empty for a single hop. */
+    /** What the description does not say about its releases; empty for a single hop. */
     public static String path(Rollout rollout) {
         if (PlanSummary.keepsReleaseAndData(rollout.getOperation())) {
             return (is(rollout, OperationKind.FINALIZE) ? rollout.getTo() : rollout.getFrom()) + " (unchanged)";

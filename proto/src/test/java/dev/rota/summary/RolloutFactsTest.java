@@ -27,14 +27,6 @@ class RolloutFactsTest {
                 .contains("rollback: n2 rolled back to the previous modules, by policy at noon");
     }
 
-    @Test
-    void aRolloutOfAnOlderCoordinatorStillHasATitle() {
-        Rollout.Builder rollout =
-                Rollout.newBuilder().setOperation("upgrade").setFrom("1.0").setTo("1.1");
-
-        assertThat(RolloutFacts.title(rollout.build())).isEqualTo("upgrade 1.0 -> 1.1");
-    }
-
     private static Rollout failedOnN2(String operation) {
         Rollout.Builder rollout = Rollout.newBuilder().setOperation(operation).setState("rolled-back");
         rollout.getEndedAtBuilder().setSeconds(1);

@@ -12,10 +12,7 @@ import dev.rota.coordinator.metrics.Health;
 import dev.rota.coordinator.metrics.MetricsHandler;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.access.CertificateExpiry;
-import dev.rota.coordinator.service.view.CoordinatorViews;
-import dev.rota.coordinator.service.view.LiveRolloutViews;
-import dev.rota.coordinator.service.view.RunViews;
-import dev.rota.coordinator.service.view.StatusViews;
+import dev.rota.coordinator.service.OperatorWiring;
 import dev.rota.net.PemFiles;
 import dev.rota.net.TlsCredentials;
 import java.io.IOException;
@@ -59,7 +56,11 @@ final class MetricsWiring {
                 ProgramVersion.text(),
                 health,
                 events,
-                new ClusterGauges(c.stateReader(), c.config(), statusViews(c), c.clock()),
+                new ClusterGauges(
+                        c.stateReader(),
+                        c.config(),
+                        OperatorWiring.statusViews(c, (rollout, outlook) -> outlook, ProgramVersion.text()),
+                        c.clock()),
                 new CopyGauges(c.config(), c.copies()),
                 new CertificateGauges(
                         ownCertificates,
@@ -89,35 +90,5 @@ final class MetricsWiring {
                 .map(certificate -> certificate.getNotAfter().toInstant())
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
-    }
-
-    private static StatusViews statusViews(Coordinator c) {
-        LiveRolloutViews rollouts = new LiveRolloutViews(
-                c.stateReader(),
-                c.config(),
-                c.agents(),
-                c.recipeAdoption(),
-                c.revisions(),
-                c.newExplainer(),
-                c.waits()::of,
-                (rollout, outlook) -> outlook,
-                c.clock());
-        return new StatusViews(
-                c.stateReader(),
-                c.config(),
-                c.revisions(),
-                c.agents(),
-                c.members(),
-                c.journal(),
-                c.silentAgents(),
-                c.moduleWatch(),
-                new CoordinatorViews(c.members(), c.journal()),
-                rollouts,
-                new RunViews(c.stateReader(), c.config(), c.agents(), rollouts, c.clock()),
-                c.forecasts(),
-                c.clock(),
-                c.clocks(),
-                c.members().own(),
-                ProgramVersion.text());
     }
 }

@@ -10,7 +10,6 @@ import dev.rota.coordinator.rollout.state.RolloutStatus.WaitingForCalendar;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Explains why a rollout waits for the calendar and how it can continue. */
@@ -27,15 +26,9 @@ final class CalendarWaitExplanation {
     static WaitExplanation of(RolloutState s, WaitingForCalendar b, Calendar calendar, Instant now) {
         List<Answer> answers = new ArrayList<>(lifting(s, b, calendar, now));
         answers.addAll(WaitExplanation.answers(s));
-        return new WaitExplanation(
-                b.code(),
-                b.label(),
-                awaited(b, b.sentence()),
-                Optional.of(b.since()),
-                Optional.empty(),
-                Optional.empty(),
-                evidence(s, b),
-                answers);
+        return WaitExplanation.of(s, b.code(), awaited(b, b.sentence()), evidence(s, b))
+                .withSince(b.since())
+                .withAnswers(answers);
     }
 
     private static List<String> evidence(RolloutState s, WaitingForCalendar b) {

@@ -28,7 +28,6 @@ import dev.rota.coordinator.rollout.turn.TurnGates;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -124,18 +123,13 @@ public record WaitExplanation(
     }
 
     private static WaitExplanation stalled(WaitExplanation why, Stall stall, String cause) {
-        List<String> evidence =
-                new ArrayList<>(List.of("likely cause: " + cause, "the rollout was waiting for " + why.waitingFor()));
-        evidence.addAll(why.evidence());
-        return new WaitExplanation(
-                DiagnosticCode.STALLED.name(),
-                why.state(),
-                Awaited.event(stall.subject() + ", which is overdue"),
-                Optional.of(stall.since()),
-                stall.node(),
-                stall.phase(),
-                evidence,
-                why.answers());
+        return why.withEvidenceFirst(
+                        List.of("likely cause: " + cause, "the rollout was waiting for " + why.waitingFor()))
+                .withCode(DiagnosticCode.STALLED.name())
+                .withAwaited(Awaited.event(stall.subject() + ", which is overdue"))
+                .withSince(stall.since())
+                .withNode(stall.node())
+                .withPhase(stall.phase());
     }
 
     private static WaitExplanation explain(RolloutState s, Predicate<String> connected) {
@@ -150,64 +144,41 @@ public record WaitExplanation(
                 FailedRollback.advice(s, h.node()).ifPresent(evidence::add);
             }
             h.asked().ifPresent(st -> evidence.add(HoldAnswers.asked(st)));
-            return new WaitExplanation(
-                    h.code(),
-                    h.label(),
-                    Awaited.event(h.sentence()),
-                    Optional.of(h.since()),
-                    Optional.of(h.node()),
-                    Optional.of(h.phase()),
-                    evidence,
-                    answers(s));
+            return of(s, h.code(), Awaited.event(h.sentence()), evidence)
+                    .at(h.node(), h.phase())
+                    .withSince(h.since());
         } else if (s.status() instanceof RolloutStatus.Unconfirmed u) {
-            return new WaitExplanation(
-                    DiagnosticCode.MANUAL_STEP.name(),
-                    u.label(),
-                    Awaited.event(manual(s, u)),
-                    Optional.of(u.since()),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Stream.concat(toDo(s).stream(), u.asked().map(HoldAnswers::asked).stream())
-                            .toList(),
-                    answers(s));
-        } else if (s.status() instanceof RolloutStatus.Paused p && isPrepared(s)) {
-            return new WaitExplanation(
-                    DiagnosticCode.RESTORE_PREPARED.name(),
-                    p.label(),
-                    Awaited.operator(PREPARED),
-                    Optional.of(p.at()),
-                    Optional.empty(),
-                    Optional.empty(),
-                    List.of(),
-                    answers(s));
+            List<String> evidence = new ArrayList<>(toDo(s));
+            u.asked().ifPresent(st -> evidence.add(HoldAnswers.asked(st)));
+            return of(s, DiagnosticCode.MANUAL_STEP.name(), Awaited.event(manual(s, u)), evidence)
+                    .withSince(u.since());
         } else if (s.status() instanceof RolloutStatus.Paused p) {
-            return CanaryPause.of(s)
-                    .map(pause -> new WaitExplanation(
-                            DiagnosticCode.PAUSED_AFTER_CANARY.name(),
-                            p.label(),
-                            Awaited.event(pause.sentence()),
-                            Optional.of(p.at()),
-                            Optional.empty(),
-                            Optional.empty(),
-                            pause.evidence(s),
-                            answers(s)))
-                    .orElseGet(() -> simple(s, Awaited.event("paused by " + p.by()), Optional.of(p.at())));
+            return paused(s, p).withSince(p.at());
         } else if (s.status() instanceof RolloutStatus.Aborted
                 && !s.facts().outOfService().isEmpty()) {
+            String cause = "the rollout was aborted with nodes out of service" + inProgress(s);
             return simple(
                     s,
-                    Awaited.operator("the rollout was aborted with nodes out of service" + inProgress(s)
-                            + "; see 'rota recover " + s.plan().cluster() + "'"),
-                    Optional.empty());
+                    Awaited.operator(cause + "; see 'rota recover " + s.plan().cluster() + "'"));
         } else if (s.status() instanceof RolloutStatus.RolledBack r) {
-            return simple(s, Awaited.nothing(rolledBack(s, r) + RolloutDescriptions.untested(s)), Optional.empty());
+            return simple(s, Awaited.nothing(rolledBack(s, r) + RolloutDescriptions.untested(s)));
         } else if (s.status().ended()) {
-            return simple(s, Awaited.nothing("the rollout has ended"), Optional.empty());
+            return simple(s, Awaited.nothing("the rollout has ended"));
         }
-        return s.nodes().entrySet().stream()
-                .flatMap(e -> busy(s, e, connected).stream())
+        return s.nodes().keySet().stream()
+                .flatMap(node -> busy(s, node, connected).stream())
                 .findFirst()
-                .orElseGet(() -> simple(s, Awaited.event("the next step to start"), Optional.empty()));
+                .orElseGet(() -> simple(s, Awaited.event("the next step to start")));
+    }
+
+    private static WaitExplanation paused(RolloutState s, RolloutStatus.Paused p) {
+        if (isPrepared(s)) {
+            return of(s, DiagnosticCode.RESTORE_PREPARED.name(), Awaited.operator(PREPARED), List.of());
+        }
+        String code = DiagnosticCode.PAUSED_AFTER_CANARY.name();
+        return CanaryPause.of(s)
+                .map(pause -> of(s, code, Awaited.event(pause.sentence()), pause.evidence(s)))
+                .orElseGet(() -> simple(s, Awaited.event("paused by " + p.by())));
     }
 
     /** Aborting a held rollout does not wait for the steps running on other nodes. */
@@ -245,11 +216,6 @@ public record WaitExplanation(
                 + (upgraded.isEmpty()
                         ? ""
                         : "; still on " + (reload ? "the new modules" : s.hop().to()) + ": " + upgraded);
-    }
-
-    /** The answers that can work with the recipe that the agents have. */
-    public static List<Answer> answers(RolloutState s, RecipeStatus recipe) {
-        return recipe.answers(s, answers(s));
     }
 
     /** Whether a rollout that restores has paused by its plan, before it closes the service. */
@@ -360,16 +326,29 @@ public record WaitExplanation(
         return lines;
     }
 
-    private static WaitExplanation simple(RolloutState s, Awaited awaited, Optional<Instant> since) {
+    private static WaitExplanation simple(RolloutState s, Awaited awaited) {
+        return of(s, "", awaited, outOfService(s));
+    }
+
+    /** With the rollout's usual answers. */
+    public static WaitExplanation of(RolloutState s, String code, Awaited awaited, List<String> evidence) {
         return new WaitExplanation(
-                "",
+                code,
                 s.status().label(),
                 awaited,
-                since,
                 Optional.empty(),
                 Optional.empty(),
-                outOfService(s),
+                Optional.empty(),
+                evidence,
                 answers(s));
+    }
+
+    private WaitExplanation at(String where, Phase when) {
+        return withNode(Optional.of(where)).withPhase(Optional.of(when));
+    }
+
+    WaitExplanation withSince(Instant time) {
+        return withSince(Optional.of(time));
     }
 
     /** The node whose lane this one waits for before its next step may begin. */
@@ -415,82 +394,58 @@ public record WaitExplanation(
         return RolloutDescriptions.does(s.plan()) + " is waiting for " + silent(s, node, w);
     }
 
-    private static Optional<WaitExplanation> busy(
-            RolloutState s, Map.Entry<String, NodeState> e, Predicate<String> connected) {
-        String node = e.getKey();
-        if (e.getValue() instanceof NodeState.Working w) {
-            boolean here = connected.test(w.executor());
-            return Optional.of(new WaitExplanation(
-                    here ? "" : AGENT_SILENT,
-                    s.status().label(),
-                    Awaited.event(
-                            here
-                                    ? "the agent of " + w.executor() + " to finish " + attempt(s, node, w) + ", until "
-                                            + w.deadline()
-                                    : silent(s, node, w)),
-                    Optional.of(w.since()),
-                    Optional.of(node),
-                    Optional.of(w.phase()),
-                    inProgress(s, node),
-                    here
-                            ? answers(s)
-                            : Stream.concat(answers(s).stream(), Stream.of(HoldAnswers.forceAbort(s)))
-                                    .distinct()
-                                    .toList()));
-        } else if (e.getValue() instanceof NodeState.Gating g) {
-            Optional<GateStrategy.Progress> progress =
-                    GateStrategy.of(g.purpose()).progress(s, g);
-            if (progress.isPresent() && g.evidence().isEmpty()) {
-                return Optional.of(new WaitExplanation(
-                        "",
-                        s.status().label(),
-                        Awaited.event("the " + g.purpose().label() + " gate of " + NameLists.text(TurnGates.judged(s))
-                                + ": " + progress.get().text()),
-                        Optional.of(g.since()),
-                        Optional.of(node),
-                        Optional.of(g.phase()),
-                        progress.get().conditions(),
-                        answers(s)));
-            }
-            boolean passing = g.passingSince().isPresent();
-            Optional<BlockedNode> blocked = BlockedNode.of(s, node, g);
-            List<String> evidence = new ArrayList<>(g.evidence());
-            if (g.trace().flips() > 1) {
-                evidence.add("the gate switched between passing and failing "
-                        + g.trace().flips() + " times since " + g.since());
-            }
-            evidence.addAll(inProgress(s, node));
-            return Optional.of(new WaitExplanation(
-                    passing ? "" : blocked.isPresent() ? BlockedNode.CODE : DiagnosticCode.GATE_NOT_PASSED.name(),
-                    s.status().label(),
-                    Awaited.event("the " + g.purpose().label() + " gate of " + node + onItsWay(s, node)
-                            + (passing ? " to keep passing" : " to pass")
-                            + g.evidence().stream()
-                                    .filter(problem -> !passing)
-                                    .findFirst()
-                                    .map(problem -> ": " + problem)
-                                    .orElse("")
-                            + blocked.map(b -> "; the rollout is held if still blocked at " + b.until())
-                                    .orElse("")),
-                    Optional.of(g.passingSince().orElse(g.since())),
-                    Optional.of(node),
-                    Optional.of(g.phase()),
-                    evidence,
-                    answers(s)));
-        }
-        if (e.getValue() instanceof NodeState.Retrying r) {
-            return Optional.of(new WaitExplanation(
-                    DiagnosticCode.RETRYING.name(),
-                    s.status().label(),
-                    Awaited.event("the retry of the "
-                            + (TurnGates.retries(r) ? "metrics gate" : r.phase().label() + " step") + " of " + node
-                            + " at " + r.until()),
-                    Optional.empty(),
-                    Optional.of(node),
-                    Optional.of(r.phase()),
-                    List.of(r.why()),
-                    answers(s)));
+    private static Optional<WaitExplanation> busy(RolloutState s, String node, Predicate<String> connected) {
+        if (s.node(node) instanceof NodeState.Working w) {
+            return Optional.of(working(s, node, w, connected.test(w.executor()))
+                    .at(node, w.phase())
+                    .withSince(w.since()));
+        } else if (s.node(node) instanceof NodeState.Gating g) {
+            return Optional.of(gating(s, node, g).at(node, g.phase()));
+        } else if (s.node(node) instanceof NodeState.Retrying r) {
+            String what = TurnGates.retries(r) ? "metrics gate" : r.phase().label() + " step";
+            Awaited retry = Awaited.event("the retry of the " + what + " of " + node + " at " + r.until());
+            return Optional.of(of(s, DiagnosticCode.RETRYING.name(), retry, List.of(r.why()))
+                    .at(node, r.phase()));
         }
         return Optional.empty();
+    }
+
+    private static WaitExplanation working(RolloutState s, String node, NodeState.Working w, boolean connected) {
+        if (connected) {
+            String step = "the agent of " + w.executor() + " to finish " + attempt(s, node, w);
+            return of(s, "", Awaited.event(step + ", until " + w.deadline()), inProgress(s, node));
+        }
+        return of(s, AGENT_SILENT, Awaited.event(silent(s, node, w)), inProgress(s, node))
+                .withAnswers(Stream.concat(answers(s).stream(), Stream.of(HoldAnswers.forceAbort(s)))
+                        .distinct()
+                        .toList());
+    }
+
+    private static WaitExplanation gating(RolloutState s, String node, NodeState.Gating g) {
+        String gate = "the " + g.purpose().label() + " gate of ";
+        Optional<GateStrategy.Progress> progress = GateStrategy.of(g.purpose()).progress(s, g);
+        if (progress.isPresent() && g.evidence().isEmpty()) {
+            String text = gate + NameLists.text(TurnGates.judged(s)) + ": "
+                    + progress.get().text();
+            return of(s, "", Awaited.event(text), progress.get().conditions()).withSince(g.since());
+        }
+        List<String> evidence = new ArrayList<>(g.evidence());
+        if (g.trace().flips() > 1) {
+            evidence.add(
+                    "the gate switched between passing and failing " + g.trace().flips() + " times since " + g.since());
+        }
+        evidence.addAll(inProgress(s, node));
+        String subject = gate + node + onItsWay(s, node);
+        if (g.passingSince().isPresent()) {
+            return of(s, "", Awaited.event(subject + " to keep passing"), evidence)
+                    .withSince(g.passingSince());
+        }
+        Optional<BlockedNode> blocked = BlockedNode.of(s, node, g);
+        String problem = g.evidence().isEmpty() ? "" : ": " + g.evidence().get(0);
+        String limit = blocked.map(b -> "; the rollout is held if still blocked at " + b.until())
+                .orElse("");
+        String code = blocked.isPresent() ? BlockedNode.CODE : DiagnosticCode.GATE_NOT_PASSED.name();
+        return of(s, code, Awaited.event(subject + " to pass" + problem + limit), evidence)
+                .withSince(g.since());
     }
 }

@@ -25,9 +25,7 @@ public final class ConfirmedSteps {
     private ConfirmedSteps(Plan plan, Recipe recipe, CoordinatorState s) {
         this.plan = plan;
         this.recipe = recipe;
-        this.history = s.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(plan.cluster()))
-                .toList();
+        this.history = s.rolloutsOf(plan.cluster()).toList();
     }
 
     /** The plan without those steps. */

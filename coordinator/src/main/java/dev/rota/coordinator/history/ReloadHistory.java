@@ -98,7 +98,7 @@ public record ReloadHistory(
     /** Derives a cluster's reload history. */
     public static ReloadHistory of(CoordinatorState s, String cluster) {
         Reading reading = new Reading();
-        s.inOrder().stream().filter(r -> r.plan().cluster().equals(cluster)).forEach(reading::read);
+        s.rolloutsOf(cluster).forEach(reading::read);
         return reading.left();
     }
 

@@ -26,9 +26,7 @@ final class RollbackChain {
     private final List<RolloutState> after;
 
     RollbackChain(CoordinatorState all, RolloutState state) {
-        List<RolloutState> ofCluster = all.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(state.plan().cluster()))
-                .toList();
+        List<RolloutState> ofCluster = all.rolloutsOf(state.plan().cluster()).toList();
         this.state = state;
         this.before =
                 ofCluster.stream().takeWhile(r -> !r.id().equals(state.id())).toList();

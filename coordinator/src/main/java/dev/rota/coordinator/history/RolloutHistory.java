@@ -23,9 +23,11 @@ import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Drift;
 import dev.rota.coordinator.plan.PlanBasis;
+import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.data.DataInventory;
 import dev.rota.coordinator.plan.maintenance.ReloadRollbackPlanner;
 import dev.rota.coordinator.plan.rehearsal.PlanEvidence;
+import dev.rota.coordinator.plan.rollback.RollbackPlanner;
 import dev.rota.coordinator.plan.rollback.RolloutSummary;
 import dev.rota.coordinator.plan.rollback.SavedBackup;
 import dev.rota.coordinator.plan.upgrade.HopProgress;
@@ -268,9 +270,8 @@ public final class RolloutHistory {
         }
         return r.plan().safeguards().neighbours().stream()
                 .filter(n -> n.node().equals(node))
-                .filter(n -> all.inOrder().stream()
-                        .filter(x -> x.plan().cluster().equals(n.cluster())
-                                && x.startedAt().isAfter(r.startedAt()))
+                .filter(n -> all.rolloutsOf(n.cluster())
+                        .filter(x -> x.startedAt().isAfter(r.startedAt()))
                         .allMatch(RolloutHistory::leftAllAsItWas))
                 .map(Neighbour::version)
                 .findFirst();
@@ -283,8 +284,8 @@ public final class RolloutHistory {
     public static SortedMap<String, Version> startable(
             CoordinatorState all, String cluster, Collection<Compensation> leftOver) {
         SortedMap<String, Version> startable = untouched(all, leftOver);
-        all.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(cluster) && !leftAllAsItWas(r))
+        all.rolloutsOf(cluster)
+                .filter(r -> !leftAllAsItWas(r))
                 .reduce((a, b) -> b)
                 .filter(r -> r.hop().mode() == Mode.FULL_STOP
                         && r.hop().strategy() == FullStop.STOP_ALL
@@ -386,8 +387,7 @@ public final class RolloutHistory {
 
     /** The backups of nodes that did not answer when their rollout was planned. Their data is older than the backup's time. */
     public static Set<RollbackSource.Backup> staleBackups(CoordinatorState all, String cluster) {
-        return all.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(cluster))
+        return all.rolloutsOf(cluster)
                 .flatMap(r -> new RolloutHistory(r)
                         .backups(r.plan().hops().get(0)).entrySet().stream()
                                 .filter(e -> r.plan().basis().containsKey(PlanBasis.stopped(e.getKey())))
@@ -455,10 +455,10 @@ public final class RolloutHistory {
             return new Outlook(fromHere(state, missed), "done by rollout " + rolledBackBy.get());
         }
         RolloutSummary past = of(all, state, missed);
-        if (past.later().isPresent() && !past.finalized()) {
+        Optional<PlanResult.Refused> tooOld = RollbackPlanner.tooOld(past);
+        if (tooOld.isPresent() && !past.finalized()) {
             return new Outlook(
-                    fromHere(state, missed),
-                    "not possible now: rollout " + past.later().get() + " ran after it");
+                    fromHere(state, missed), "not possible now: " + tooOld.get().cause());
         }
         String cluster = state.plan().cluster();
         if (all.inventory()

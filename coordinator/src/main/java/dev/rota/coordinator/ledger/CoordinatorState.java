@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.immutables.value.Value;
 
 /**
@@ -167,5 +168,15 @@ public record CoordinatorState(
         return rolloutOrder.stream()
                 .map(id -> Objects.requireNonNull(rollouts.get(id)))
                 .toList();
+    }
+
+    /** The rollouts of one cluster, oldest first. */
+    public Stream<RolloutState> rolloutsOf(String cluster) {
+        return inOrder().stream().filter(r -> r.plan().cluster().equals(cluster));
+    }
+
+    /** The rollout of a cluster that began last. */
+    public Optional<RolloutState> last(String cluster) {
+        return rolloutsOf(cluster).reduce((earlier, later) -> later);
     }
 }

@@ -366,9 +366,7 @@ public final class CoordinatorStateMachine {
         List<String> order = new ArrayList<>(s.rolloutOrder());
         order.add(r.id());
         CoordinatorState all = s.withRollouts(new TreeMap<>(rollouts), order);
-        List<RolloutState> ofCluster = all.inOrder().stream()
-                .filter(other -> other.plan().cluster().equals(cluster))
-                .toList();
+        List<RolloutState> ofCluster = all.rolloutsOf(cluster).toList();
         boolean clusterFull = tooMany(ofCluster.size(), r.plan());
         Optional<RolloutState> evicted = clusterFull || order.size() > CoordinatorState.MAX_ROLLOUTS
                 ? forgettable(all, clusterFull ? ofCluster : all.inOrder())

@@ -57,9 +57,8 @@ public final class DataRecords {
         // Once the last upgrade is rolled back, the one that installed the running release is next.
         Set<Version> earlier = new TreeSet<>(data.installed().values());
         data.target().ifPresent(target -> earlier.remove(target.version()));
-        Stream<String> installers = s.inOrder().stream()
-                .filter(past -> past.plan().cluster().equals(cluster)
-                        && past.plan().operation() instanceof Operation.Upgrade
+        Stream<String> installers = s.rolloutsOf(cluster)
+                .filter(past -> past.plan().operation() instanceof Operation.Upgrade
                         && past.plan().hops().stream().anyMatch(hop -> earlier.contains(hop.to())))
                 .map(RolloutState::id);
         return Stream.concat(installers, data.needed().stream()).distinct().toList();

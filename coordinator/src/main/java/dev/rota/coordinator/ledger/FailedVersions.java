@@ -17,15 +17,12 @@ public final class FailedVersions {
     /** A cluster's failed versions, except those that a later rollout installed successfully. */
     public static List<FailedVersion> of(CoordinatorState s, String cluster, String product) {
         Map<Version, FailedVersion> failed = new TreeMap<>();
-        s.inOrder().stream()
-                .filter(r ->
-                        r.plan().cluster().equals(cluster) && r.plan().product().equals(product))
-                .forEach(r -> {
-                    if (r.status() instanceof RolloutStatus.Succeeded) {
-                        r.plan().path().stream().skip(1).forEach(failed::remove);
-                    }
-                    failed(r).ifPresent(f -> failed.put(f.version(), f));
-                });
+        s.rolloutsOf(cluster).filter(r -> r.plan().product().equals(product)).forEach(r -> {
+            if (r.status() instanceof RolloutStatus.Succeeded) {
+                r.plan().path().stream().skip(1).forEach(failed::remove);
+            }
+            failed(r).ifPresent(f -> failed.put(f.version(), f));
+        });
         return List.copyOf(failed.values());
     }
 

@@ -21,10 +21,7 @@ public record MixedVersions(Instant since, Duration limit) {
 
     /** The timer of the cluster's newest rollout. */
     public static Optional<MixedVersions> of(CoordinatorState s, String cluster) {
-        return s.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(cluster))
-                .reduce((a, b) -> b)
-                .flatMap(MixedVersions::of);
+        return s.last(cluster).flatMap(MixedVersions::of);
     }
 
     /**

@@ -20,9 +20,8 @@ public final class ReleaseHistory {
 
     public ReleaseHistory(CoordinatorState s, String cluster, String product) {
         stored = s.registry().releases().vetoes(product, cluster);
-        changes = s.inOrder().stream()
-                .filter(r ->
-                        r.plan().cluster().equals(cluster) && r.plan().product().equals(product))
+        changes = s.rolloutsOf(cluster)
+                .filter(r -> r.plan().product().equals(product))
                 .filter(ReleaseHistory::isChange)
                 .toList();
     }

@@ -345,7 +345,7 @@ public final class Coordinator implements AutoCloseable {
 
     /** Builds the diagnosis of the calendar and the clocks. */
     public CalendarDoctor newCalendarDoctor() {
-        return new CalendarDoctor(core.state, core.members, planning.forecasts, core.clock, observation.clocks);
+        return new CalendarDoctor(core.state, core.members, core.clock, observation.clocks);
     }
 
     /** Builds the command that accepts drift. */

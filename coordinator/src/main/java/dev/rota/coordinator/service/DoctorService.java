@@ -7,9 +7,7 @@ import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
-import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.access.CertificateExpiry;
-import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.doctor.Assessment;
 import dev.rota.coordinator.runtime.doctor.CalendarDoctor;
@@ -18,6 +16,7 @@ import dev.rota.coordinator.runtime.doctor.CopyDoctor;
 import dev.rota.coordinator.runtime.doctor.Doctor;
 import dev.rota.coordinator.runtime.doctor.DriftAcceptance;
 import dev.rota.coordinator.runtime.doctor.FailoverDoctor;
+import dev.rota.coordinator.runtime.doctor.Finding;
 import dev.rota.coordinator.runtime.doctor.ManualRepairs;
 import dev.rota.coordinator.runtime.doctor.Repairs;
 import dev.rota.coordinator.runtime.doctor.RunDoctor;
@@ -29,8 +28,6 @@ import dev.rota.coordinator.security.Role;
 import dev.rota.coordinator.service.recovery.ProblemViews;
 import dev.rota.coordinator.service.rights.ClusterRights;
 import dev.rota.coordinator.service.rights.ClusterRights.Requirement;
-import dev.rota.coordinator.service.view.CoordinatorViews;
-import dev.rota.coordinator.service.view.RolloutViews;
 import dev.rota.coordinator.service.view.StatusViews;
 import dev.rota.wire.operator.v1.AcceptNodesRequest;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
@@ -47,71 +44,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Diagnoses and repairs clusters. See {@link OperatorApi} for the contract. */
-public final class DoctorService {
+public record DoctorService(
+        RequestGate gate,
+        RecoveryService recovery,
+        ClusterConfig config,
+
+        Repairs repairs,
+        ClusterAssessor assessor,
+        CalendarDoctor calendar,
+        RunDoctor runs,
+        FailoverDoctor failover,
+        CopyDoctor copies,
+        ReplacedDataService replaced,
+        CertificateExpiry certificates,
+        DriftAcceptance acceptance,
+        ManualRepairs manualRepairs,
+
+        StatusViews status,
+        NotificationService notifications) {
     private static final int MAX_IDS = 100;
     private static final int MAX_ID = 300;
     private static final int MAX_REASON = 500;
-    private final RequestGate gate;
-    private final RecoveryService recovery;
-
-    private final ClusterConfig config;
-    private final AgentRegistry agents;
-    private final Repairs repairs;
-    private final ClusterAssessor assessor;
-    private final Doctor doctor;
-    private final CalendarDoctor calendar;
-    private final RunDoctor runs;
-    private final FailoverDoctor failover;
-    private final CopyDoctor copies;
-    private final ReplacedDataService replaced;
-    private final CertificateExpiry certificates;
-    private final DriftAcceptance acceptance;
-    private final ManualRepairs manualRepairs;
-    private final CoordinatorViews members;
-    private final StatusViews status;
-    private final NotificationService notifications;
-    private final Clock clock;
-
-    DoctorService(
-            RequestGate gate,
-            RecoveryService recovery,
-            ClusterConfig config,
-            AgentRegistry agents,
-            Repairs repairs,
-            ClusterAssessor assessor,
-            CalendarDoctor calendar,
-            RunDoctor runs,
-            FailoverDoctor failover,
-            CopyDoctor copies,
-            ReplacedDataService replaced,
-            CertificateExpiry certificates,
-            DriftAcceptance acceptance,
-            ManualRepairs manualRepairs,
-            CoordinatorViews members,
-            StatusViews status,
-            NotificationService notifications,
-            Clock clock) {
-        this.gate = gate;
-        this.recovery = recovery;
-
-        this.config = config;
-        this.agents = agents;
-        this.repairs = repairs;
-        this.assessor = assessor;
-        this.doctor = assessor.doctor();
-        this.calendar = calendar;
-        this.runs = runs;
-        this.failover = failover;
-        this.copies = copies;
-        this.replaced = replaced;
-        this.certificates = certificates;
-        this.acceptance = acceptance;
-        this.manualRepairs = manualRepairs;
-        this.members = members;
-        this.status = status;
-        this.notifications = notifications;
-        this.clock = clock;
-    }
 
     /** Lists the problems of one cluster or of the installation. The longer the caller waits, the longer checks may take. */
     public CompletableFuture<Diagnosis> diagnose(Identity caller, DiagnoseRequest q, Duration callerWaits) {
@@ -161,10 +114,11 @@ public final class DoctorService {
         CompletableFuture<ClusterObserver.Report> survey = assessor.service()
                 .survey(c, callerWaits)
                 .orElseGet(() -> CompletableFuture.completedFuture(
-                        new ClusterObserver.Report(agents.observations(c), Optional.empty())));
+                        new ClusterObserver.Report(status.agents().observations(c), Optional.empty())));
         CompletableFuture<List<String>> copied = copies.refresh(c);
         return gate.respond(
-                        CompletableFuture.allOf(survey, copied, doctor.listModules(c)),
+                        CompletableFuture.allOf(
+                                survey, copied, assessor.doctor().listModules(c)),
                         asked -> assessor.of(c, survey.join()))
                 .thenCompose(assessment -> recovery.problems(c, survey.join(), assessment)
                         .thenCombine(
@@ -178,18 +132,25 @@ public final class DoctorService {
     }
 
     private List<Problem> installation() {
-        List<Doctor.Finding> found = new ArrayList<>(calendar.general());
+        List<Finding> found = new ArrayList<>(calendar.general());
         Stream.concat(runs.findings("").stream(), certificates.findings().stream())
                 .filter(f -> f.cluster().isEmpty())
                 .forEach(found::add);
         found.addAll(status.releases().findings(""));
-        found.addAll(doctor.configuration());
-        doctor.selfUpgrade().ifPresent(found::add);
-        found.addAll(doctor.gone());
+        found.addAll(assessor.doctor().configuration().findings());
+        assessor.doctor().selfUpgrade().ifPresent(found::add);
+        found.addAll(assessor.doctor().gone());
         failover.voters().ifPresent(found::add);
+        for (var c : status.coordinators().all()) {
+            if (!c.getConnected()) {
+                found.add(outOfStep("coordinator " + c.getName() + " is unreachable"));
+            } else if (c.hasClustersAgree() && !c.getClustersAgree()) {
+                found.add(outOfStep(
+                        "the clusters configured on coordinator " + c.getName() + " differ from the active ones"));
+            }
+        }
         List<Problem> all =
                 new ArrayList<>(ProblemViews.of(new Assessment(List.of(), found, List.of(), false), List.of()));
-        members.all().forEach(c -> outOfStep(c).ifPresent(all::add));
         all.addAll(notifications.problems());
         return all;
     }
@@ -224,7 +185,7 @@ public final class DoctorService {
                         by),
                 left -> {
                     RepairResult.Builder b = RepairResult.newBuilder();
-                    doctor.leftOver(q.getCluster(), left).forEach(f -> b.addLeft(ProblemViews.of(f)));
+                    assessor.doctor().leftOver(q.getCluster(), left).forEach(f -> b.addLeft(ProblemViews.of(f)));
                     return b.build();
                 });
     }
@@ -259,12 +220,12 @@ public final class DoctorService {
 
     private RepairResult result(String cluster, Repairs.Outcome done, Diagnosis found) {
         RepairResult.Builder b = RepairResult.newBuilder();
-        done.rollout().ifPresent(r -> b.setRollout(RolloutViews.rollout(r, clock.now(), agents)));
+        done.rollout().ifPresent(r -> b.setRollout(status.rollouts().rollout(r)));
         for (RepairPlanner.Kept k : done.kept()) {
             b.addLeft(ProblemViews.of(Doctor.finding(cluster, k.compensation(), Optional.of(k.why()))));
         }
         List<Problem> others = new ArrayList<>(found.getProblemsList());
-        done.rollout().ifPresent(r -> doctor.beyond(r).forEach(f -> others.add(ProblemViews.of(f))));
+        done.rollout().ifPresent(r -> assessor.doctor().beyond(r).forEach(f -> others.add(ProblemViews.of(f))));
         for (Problem p : others) {
             b.getLeftBuilderList().stream()
                     .filter(l -> p.getRemediesCount() > 0
@@ -280,19 +241,8 @@ public final class DoctorService {
         return b.build();
     }
 
-    private static Optional<Problem> outOfStep(dev.rota.wire.operator.v1.Coordinator c) {
-        String what = !c.getConnected()
-                ? "coordinator " + c.getName() + " is unreachable"
-                : c.hasClustersAgree() && !c.getClustersAgree()
-                        ? "the clusters configured on coordinator " + c.getName() + " differ from the active ones"
-                        : "";
-        return what.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Problem.newBuilder()
-                        .setCode(DiagnosticCode.COORDINATOR.name())
-                        .setSentence(what)
-                        .setAdvice("rota coordinators list")
-                        .build());
+    private static Finding outOfStep(String sentence) {
+        return new Finding("", DiagnosticCode.COORDINATOR, sentence, "rota coordinators list");
     }
 
     /** An operator of some clusters gets their diagnoses in place of the installation's. */

@@ -1,7 +1,9 @@
 package dev.rota.coordinator.service;
 
+import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.port.Clock;
+import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.runtime.Coordinator;
 import dev.rota.coordinator.runtime.access.CertificateExpiry;
 import dev.rota.coordinator.runtime.advice.AdviceCache;
@@ -23,6 +25,7 @@ import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
 import dev.rota.coordinator.service.recovery.PlanPreviews;
 import dev.rota.coordinator.service.stream.StateStreams;
+import dev.rota.coordinator.service.view.Alarms;
 import dev.rota.coordinator.service.view.AvailableReleaseViews;
 import dev.rota.coordinator.service.view.CoordinatorViews;
 import dev.rota.coordinator.service.view.ExplanationViews;
@@ -34,6 +37,7 @@ import dev.rota.coordinator.service.view.WindowPreviews;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 
 /** The part of the composition root that builds the service layer on a runtime. */
 public final class OperatorWiring {
@@ -54,48 +58,14 @@ public final class OperatorWiring {
         RequestGate gate = new RequestGate(c.reads(), c.members(), c.stateReader(), c.config(), executor);
 
         StateStreams streams = new StateStreams(state, c.reads(), c.members(), c.watchers(), c.handover(), executor);
-        CoordinatorViews coordinators = new CoordinatorViews(c.members(), c.journal());
-
-        LiveRolloutViews rollouts = new LiveRolloutViews(
-                state,
-                config,
-                c.agents(),
-                c.recipeAdoption(),
-                c.revisions(),
-                c.newExplainer(),
-                c.waits()::of,
-                new RollbackOutlook(state, config, operations, c.agents())::checked,
-                clock);
-        RunViews runs = new RunViews(state, c.config(), c.agents(), rollouts, clock);
+        StatusViews status =
+                statusViews(c, new RollbackOutlook(state, config, operations, c.agents())::checked, version);
+        CoordinatorViews coordinators = status.coordinators();
+        LiveRolloutViews rollouts = status.rollouts();
+        RunViews runs = status.runs();
         StandingScriptViews standing = new StandingScriptViews(c.standingScripts(), c.advanceChecks());
-        StatusViews status = new StatusViews(
-                state,
-                config,
-                c.revisions(),
-                c.agents(),
-                c.members(),
-                c.journal(),
-                c.silentAgents(),
-                c.moduleWatch(),
-                coordinators,
-                rollouts,
-                runs,
-                c.forecasts(),
-                clock,
-                c.clocks(),
-                c.members().own(),
-                version);
         ExplanationViews explanations = new ExplanationViews(
-                state,
-                config,
-                c.agents(),
-                c.moduleWatch(),
-                c.admission(),
-                status,
-                rollouts,
-                runs,
-                standing,
-                c.forecasts());
+                state, config, c.agents(), c.admission(), status, rollouts, runs, standing, c.forecasts());
         ModuleService modules =
                 new ModuleService(gate, config, c.revisions(), c.agentQueries(), c.moduleWatch(), catalogue, artifacts);
         NotificationService notifications = new NotificationService(gate, c.notifications(), clock);
@@ -109,9 +79,9 @@ public final class OperatorWiring {
         ClusterAssessor assessor = new ClusterAssessor(
                 state,
                 c.agents(),
-                c.newDoctor(),
+                status.alarms().doctor(),
                 c.newServiceDoctor(),
-                status::alarms,
+                status.alarms()::of,
                 List.of(
                         calendar::cluster,
                         cluster -> failover.agents(cluster).stream().toList(),
@@ -181,7 +151,6 @@ public final class OperatorWiring {
                         gate,
                         recovery,
                         config,
-                        c.agents(),
                         c.repairs(),
                         assessor,
                         calendar,
@@ -192,11 +161,46 @@ public final class OperatorWiring {
                         certificates,
                         c.newAcceptance(),
                         c.newManualRepairs(),
-                        coordinators,
                         status,
-                        notifications,
-                        clock),
+                        notifications),
                 recovery);
+    }
+
+    /** The views that the metrics share with the services. {@code planner} checks whether a rollout can be rolled back. */
+    public static StatusViews statusViews(
+            Coordinator c,
+            BiFunction<RolloutState, RolloutHistory.Outlook, RolloutHistory.Outlook> planner,
+            String version) {
+        StateReader state = c.stateReader();
+        LiveRolloutViews rollouts = new LiveRolloutViews(
+                state, c.config(), c.agents(), c.revisions(), c.newExplainer(), c.waits()::of, planner, c.clock());
+        AvailableReleaseViews releases = new AvailableReleaseViews(state, c.config(), c.agents(), c.clock());
+        Alarms alarms = new Alarms(
+                state,
+                c.agents(),
+                c.newDoctor(),
+                c.silentAgents(),
+                c.recipeAdoption(),
+                rollouts,
+                releases,
+                c.forecasts(),
+                c.clock());
+        return new StatusViews(
+                state,
+                c.config(),
+                c.revisions(),
+                c.agents(),
+                c.members(),
+                c.journal(),
+                c.moduleWatch(),
+                new CoordinatorViews(c.members(), c.journal()),
+                rollouts,
+                new RunViews(state, c.config(), c.agents(), rollouts, c.clock()),
+                releases,
+                alarms,
+                c.clock(),
+                c.clocks(),
+                version);
     }
 
     /** Builds the service for the components that {@link Coordinator#startReleases} returned. */

@@ -2,6 +2,7 @@ package dev.rota.coordinator.service;
 
 import static dev.rota.coordinator.service.request.Requests.requestId;
 
+import com.google.common.collect.Lists;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.contract.recipe.Recipe;
@@ -23,6 +24,7 @@ import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.AdmissionCheck;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
+import dev.rota.coordinator.runtime.planning.PlanRequirement;
 import dev.rota.coordinator.runtime.planning.SelfUpgradePlans;
 import dev.rota.coordinator.runtime.request.InheritedDefaults;
 import dev.rota.coordinator.runtime.review.ReviewPolicy;
@@ -42,6 +44,7 @@ import dev.rota.wire.operator.v1.CreatePlanRequest;
 import dev.rota.wire.operator.v1.GetPlanRequest;
 import dev.rota.wire.operator.v1.Undo;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -149,8 +152,9 @@ public final class PlanService {
                 .orElseGet(TreeMap::new);
         var b = PlanViews.plan(plan, dryRun).toBuilder().addAllLimits(LimitViews.of(plan, recipe, took, heartbeat));
         b.addAllWarnings(revisions.warnings(plan));
-        RequirementViews.of(admission.of(plan))
-                .forEach(r -> b.addRequirements(dryRun ? RequirementViews.unstored(r, plan.shortId()) : r));
+        List<PlanRequirement> requirements = admission.of(plan);
+        b.addAllRequirements(
+                RequirementViews.of(dryRun ? Lists.transform(requirements, PlanRequirement::unstored) : requirements));
         ReviewViews.add(
                 plan, new ReviewPolicy(state, config), state.get().registry().reviews(), b);
         RehearsalViews.add(state.get().registry().rehearsals(), plan, b);

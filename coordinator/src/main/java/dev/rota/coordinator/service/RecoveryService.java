@@ -39,7 +39,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Serves the adviser's answer, and adds it to the responses of other services. See {@link OperatorApi} for the contract. */
-public final class RecoveryService {
+public record RecoveryService(
+        RequestGate gate, ClusterConfig config, AdviceCache advice, Function<Duration, CompletableFuture<Void>> timer) {
     /** How long a response that explains the trouble waits for the survey, and how long an overview does. */
     private static final Duration EXPLAINING = Duration.ofSeconds(8);
 
@@ -71,22 +72,6 @@ public final class RecoveryService {
             RefusalCode.NOT_NOW,
             RefusalCode.NOTHING_TO_TAKE_BACK,
             RefusalCode.ROLLOUT_TOO_OLD);
-
-    private final RequestGate gate;
-    private final ClusterConfig config;
-    private final AdviceCache advice;
-    private final Function<Duration, CompletableFuture<Void>> timer;
-
-    RecoveryService(
-            RequestGate gate,
-            ClusterConfig config,
-            AdviceCache advice,
-            Function<Duration, CompletableFuture<Void>> timer) {
-        this.gate = gate;
-        this.config = config;
-        this.advice = advice;
-        this.timer = timer;
-    }
 
     /** Surveys a cluster, and returns its ways out. */
     public CompletableFuture<Recovery> get(Identity caller, GetRecoveryRequest q) {
@@ -171,15 +156,18 @@ public final class RecoveryService {
     CompletableFuture<Explanation> advised(Explanation why, ExplanationViews.Subject subject, boolean polled) {
         String cluster = subject.cluster();
         return (polled ? recent(cluster, PAGE) : current(known(cluster).filter(advice::troubled))).thenApply(found -> {
-            List<Problem> problems = problems(cluster, found);
-            Explanation all = subject.idle() ? ProblemViews.explained(why, problems) : why;
-            boolean takesRemedies = !subject.idle() || !all.getCode().isEmpty();
-            return all.toBuilder()
-                    .addAllProblems(problems)
+            List<Problem> all = problems(cluster, found);
+            List<Problem> own = all.stream().filter(subject.own()).toList();
+            boolean concerned = subject.current() || !own.isEmpty();
+            Explanation explained = ProblemViews.explained(why, own);
+            if (!concerned) {
+                return explained;
+            }
+            List<Answer> hints = explained.getAnswersList();
+            return explained.toBuilder()
+                    .addAllProblems(all)
                     .clearAnswers()
-                    .addAllAnswers(found.filter(any -> takesRemedies)
-                            .map(r -> answers(r, all.getAnswersList()))
-                            .orElse(all.getAnswersList()))
+                    .addAllAnswers(found.map(r -> answers(r, hints)).orElse(hints))
                     .build();
         });
     }

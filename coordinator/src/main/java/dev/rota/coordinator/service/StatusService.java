@@ -17,26 +17,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Shows and explains the state of clusters and nodes. See {@link OperatorApi} for the contract. */
-public final class StatusService {
-
-    private final RequestGate gate;
-    private final RecoveryService recovery;
-    private final ClusterConfig config;
-    private final StatusViews views;
-    private final ExplanationViews explanations;
-
-    StatusService(
-            RequestGate gate,
-            RecoveryService recovery,
-            ClusterConfig config,
-            StatusViews views,
-            ExplanationViews explanations) {
-        this.gate = gate;
-        this.recovery = recovery;
-        this.config = config;
-        this.views = views;
-        this.explanations = explanations;
-    }
+public record StatusService(
+        RequestGate gate,
+        RecoveryService recovery,
+        ClusterConfig config,
+        StatusViews views,
+        ExplanationViews explanations) {
 
     /** Summarizes all clusters; marked as possibly stale without a leader. */
     public CompletableFuture<Status> getStatus(Identity caller, GetStatusRequest q) {

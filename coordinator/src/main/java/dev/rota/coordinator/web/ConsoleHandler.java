@@ -91,8 +91,8 @@ public final class ConsoleHandler extends Handler.Abstract {
         routes.put("GET /rollouts/*/log", rollouts::log);
         routes.put("GET /rollouts/*/report", rollouts::report);
         for (RolloutAction action : RolloutAction.values()) {
-            routes.put("GET /rollouts/*/" + action.answerName(), visit -> rollouts.confirm(visit, action));
-            routes.put("POST /rollouts/*/" + action.answerName(), visit -> rollouts.perform(visit, action));
+            routes.put("GET /rollouts/*/" + action.label(), visit -> rollouts.confirm(visit, action));
+            routes.put("POST /rollouts/*/" + action.label(), visit -> rollouts.perform(visit, action));
         }
         routes.put("GET /calendar", records::calendar);
         routes.put("POST /windows", calendar::addWindow);

@@ -101,7 +101,7 @@ final class RolloutPages {
                 .findFirst()
                 .orElseThrow(() -> new Refusal(
                         Refusal.Kind.REFUSED,
-                        "rollout " + rollout.getId() + " is " + rollout.getState() + ", and '" + action.answerName()
+                        "rollout " + rollout.getId() + " is " + rollout.getState() + ", and '" + action.label()
                                 + "' is not possible now"));
         return visit.page(
                 "confirmAnswer", Map.of("rollout", rollout, "action", offered, "needsReason", action.needsReason()));

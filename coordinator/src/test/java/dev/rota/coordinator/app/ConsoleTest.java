@@ -129,7 +129,7 @@ final class ConsoleTest {
                 "/plans/abcdef/approve",
                 "/plans/abcdef/rehearse",
                 "/reviews/shop"));
-        Arrays.stream(RolloutAction.values()).forEach(action -> changes.add("/rollouts/chat-1/" + action.answerName()));
+        Arrays.stream(RolloutAction.values()).forEach(action -> changes.add("/rollouts/chat-1/" + action.label()));
 
         for (String change : changes) {
             assertThat(viewer.post(change, "csrf", token, "to", "2030-01-01T00:00", "zone", "UTC")

@@ -134,9 +134,9 @@ class ReloadHistoryTest {
         d.next("r2", later.plan()).until(r -> r.status().ended());
 
         assertThat(ReloadAnswers.of(d.state(), "r1"))
-                .singleElement()
-                .satisfies(
-                        answer -> assertThat(answer.command()).isEqualTo("rota reload chat --from r1 --modules taxes"));
+                .get()
+                .asString()
+                .endsWith(": 'rota reload chat --from r1 --modules taxes'");
     }
 
     @Test

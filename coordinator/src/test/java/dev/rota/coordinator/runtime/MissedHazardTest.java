@@ -139,7 +139,6 @@ class MissedHazardTest {
                 coordinator.stateReader(),
                 coordinator.config(),
                 coordinator.agents(),
-                coordinator.recipeAdoption(),
                 coordinator.revisions(),
                 coordinator.newExplainer(),
                 coordinator.waits()::of,

@@ -160,7 +160,7 @@ public record ProjectSetup(List<Path> files, List<Path> data, List<Path> volumes
             try {
                 for (PinnedImage image : PinnedImage.read(records, LAST_IMAGES)) {
                     if (image.canBePulled()) {
-                        docker.provide(image.digest());
+                        pull(docker, image);
                         replaceId(
                                 records,
                                 image.id(),
@@ -170,12 +170,8 @@ public record ProjectSetup(List<Path> files, List<Path> data, List<Path> volumes
                     }
                 }
                 for (PinnedImage image : PinnedImage.read(records, OTHER_IMAGES)) {
-                    // The tag may have moved since, to a release that cannot read the backup.
                     if (image.canBePulled() && docker.image(image.reference()).isEmpty()) {
-                        docker.provide(image.digest());
-                        if (!image.reference().contains("@")) {
-                            docker.tag(image.digest(), image.reference());
-                        }
+                        pull(docker, image);
                     }
                 }
             } catch (ComposeFailure e) {
@@ -183,6 +179,14 @@ public record ProjectSetup(List<Path> files, List<Path> data, List<Path> volumes
             }
         }
         return missing;
+    }
+
+    /** By its digest, because the tag may have moved since, to a release that cannot read the backup. */
+    private static void pull(Docker docker, PinnedImage image) {
+        docker.provide(image.digest());
+        if (!image.reference().contains("@") && docker.image(image.reference()).isEmpty()) {
+            docker.tag(image.digest(), image.reference());
+        }
     }
 
     /** Whether these files include the setup of a Compose service. */

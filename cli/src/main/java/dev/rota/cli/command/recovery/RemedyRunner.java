@@ -24,30 +24,24 @@ import dev.rota.wire.operator.v1.TakeRemedyRequest;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Has the coordinator take a remedy, and follows the work of each step. */
-final class RemedyRunner {
+/**
+ * Has the coordinator take a remedy, and follows the work of each step.
+ *
+ * @param question with one, a restore asks when it is prepared, so that the service closes directly after the answer
+ */
+record RemedyRunner(
+        CommandContext context,
+        OperatorClient client,
+        TakeRemedyRequest consent,
+        Optional<RemedyRunner.Question> question) {
     /** The coordinator surveys the nodes twice before the first step, and a repair does so again. */
     private static final Duration TO_BEGIN = Duration.ofMinutes(3);
 
     private static final Duration LONG_POLL = Duration.ofSeconds(10);
 
-    private final CommandContext context;
-    private final OperatorClient client;
-    private final TakeRemedyRequest consent;
-    private final Optional<Question> question;
-
     /** Asks the operator, and fails unless the answer is yes. */
     interface Question {
         void confirm(String text) throws InterruptedException;
-    }
-
-    /** With a {@code question}, a restore asks when it is prepared, so that the service closes directly after the answer. */
-    RemedyRunner(
-            CommandContext context, OperatorClient client, TakeRemedyRequest consent, Optional<Question> question) {
-        this.question = question;
-        this.context = context;
-        this.client = client;
-        this.consent = consent;
     }
 
     /** Whether nothing is changed before the restore's own question, which can then be the only one. */

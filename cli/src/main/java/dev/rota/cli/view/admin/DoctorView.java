@@ -44,23 +44,19 @@ public final class DoctorView {
                                         Tone.STRONG,
                                         IdFormat.shown(result.getRollout().getId()))
                         : "Nothing was repaired.");
-        left(result, text);
-        return text.toString();
+        return withLeft(result, text);
     }
 
     /** The response to recording a manual repair. */
     public static String undone(RepairResult result, Page page) {
-        Text text = new Text(page);
-        text.line("The manual repair was recorded.");
-        left(result, text);
-        return text.toString();
+        return withLeft(result, new Text(page).line("The manual repair was recorded."));
     }
 
-    private static void left(RepairResult result, Text text) {
+    private static String withLeft(RepairResult result, Text text) {
         if (!result.getLeftList().isEmpty()) {
-            text.line("").line("Not repaired:");
-            add(result.getLeftList(), text);
+            add(result.getLeftList(), text.line("").line("Not repaired:"));
         }
+        return text.toString();
     }
 
     private static void add(List<Problem> problems, Text text) {

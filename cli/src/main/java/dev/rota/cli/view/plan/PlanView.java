@@ -70,7 +70,10 @@ public final class PlanView {
         PlanRehearsalView.add(plan, text);
         ReviewView.addVerdicts(plan, text);
         text.add(PlanFacts.approval(plan, TimeFormat::full));
-        RequirementsView.addOpen(plan.getRequirementsList(), plan.getRehearsal().getObstacle(), text);
+        RequirementsView.addOpen(
+                plan.getRequirementsList(),
+                r -> r.getSentence().equals(plan.getRehearsal().getObstacle()),
+                text);
         if (complete) {
             RequirementsView.addMet(plan.getRequirementsList(), text);
         }

@@ -53,7 +53,7 @@ public final class ExplanationView {
                         isCause(explanation) ? "cause" : "waits for",
                         waitsFor(explanation, ahead, page),
                         explanation.getTaskList(),
-                        evidence(explanation),
+                        explanation.getEvidenceList(),
                         next),
                 head);
         head.field("since", explanation.hasSince() ? TimeFormat.withAge(explanation.getSince(), page) : "")
@@ -61,7 +61,10 @@ public final class ExplanationView {
                 .field("phase", explanation.getPhase());
         head.indented(0, WaitView.lines(explanation.getLongWaitsList(), all ? Integer.MAX_VALUE : SCREEN / 2, page));
         ScheduleView.explain(rollout, head);
-        RequirementsView.addOpen(explanation.getRequirementsList(), explanation.getWaitingFor(), head);
+        RequirementsView.addOpen(
+                explanation.getRequirementsList(),
+                r -> explanation.getState().equals("waiting") && r.getCode().equals(explanation.getCode()),
+                head);
         RequirementsView.addMet(explanation.getRequirementsList(), head);
         Text answers = new Text(page);
         HoldView.addOptions(allowed, next.isPresent(), all, answers);
@@ -74,14 +77,6 @@ public final class ExplanationView {
         int room = SCREEN - head.lines().size() - answers.lines().size();
         List<String> evidence = all ? whole.lines() : cut(whole.lines(), Math.max(FEWEST, room));
         return head.indented(0, evidence).indented(0, answers.lines()).toString();
-    }
-
-    /** Without the lines in which the coordinator repeats the requirements for older clients. */
-    private static List<String> evidence(Explanation explanation) {
-        return explanation.getEvidenceList().stream()
-                .filter(line -> explanation.getRequirementsList().stream()
-                        .noneMatch(r -> r.getRefusesApply() && line.endsWith(r.getSentence())))
-                .toList();
     }
 
     /** Whether an answer is the next thing to do, rather than a way to interrupt work that continues by itself. */

@@ -78,7 +78,7 @@ public final class LiveView {
 
     private static String title(Rollout rollout, Page page) {
         String what = "rollout " + IdFormat.shown(rollout.getId()) + "  " + rollout.getCluster() + "  "
-                + RolloutFacts.title(rollout) + "  " + rollout.getMode();
+                + rollout.getDescription() + "  " + rollout.getMode();
         String state = TextWidth.orDash(RolloutFacts.state(rollout));
         return page.paint(
                         Tone.STRONG,

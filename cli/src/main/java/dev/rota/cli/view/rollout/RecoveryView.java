@@ -85,11 +85,7 @@ public final class RecoveryView {
     }
 
     private static Text addLastChange(Recovery advice, Text text) {
-        return text.field(
-                "last change",
-                advice.getLastChange().isEmpty()
-                        ? advice.getLaterChange()
-                        : TimeFormat.readable(advice.getLastChange()));
+        return text.field("last change", TimeFormat.readable(advice.getLastChange()));
     }
 
     private static Text addLaterChange(Recovery advice, Text text) {

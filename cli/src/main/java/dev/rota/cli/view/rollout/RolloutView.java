@@ -106,7 +106,7 @@ public final class RolloutView {
         Page page = text.page();
         text.line(page.paint(Tone.STRONG, "rollout " + IdFormat.shown(rollout.getId())) + " " + state(rollout, page))
                 .field("cluster", PlanView.cluster(rollout.getCluster(), rollout.getProduct()))
-                .field("operation", RolloutFacts.title(rollout))
+                .field("operation", rollout.getDescription())
                 .field("path", RolloutFacts.path(rollout))
                 .field("mode", rollout.getMode())
                 .field("reason", rollout.hasReason() ? ReasonView.inline(rollout.getReason()) : "")
@@ -125,20 +125,13 @@ public final class RolloutView {
             text.field(
                     "mixed",
                     "two versions running since " + TimeFormat.withAge(rollout.getMixedSince(), page)
-                            + limit(rollout.getMixedLimitMs(), rollout.getMixedTooLong()),
+                            + (rollout.getMixedTooLong() ? ", over the limit of " : "; the limit is ")
+                            + Units.setting(rollout.getMixedLimitMs()),
                     rollout.getMixedTooLong() ? Tone.BAD : Tone.WARN);
         }
         if (rollout.hasStalled()) {
             text.field("STALLED", stalled(rollout.getStalled(), page), Tone.BAD);
         }
-    }
-
-    /** Describes the mixed-version limit; empty if the coordinator does not report one. */
-    private static String limit(int ms, boolean over) {
-        if (ms == 0) {
-            return "";
-        }
-        return over ? ", over the limit of " + Units.setting(ms) : "; the limit is " + Units.setting(ms);
     }
 
     /** One line with the overdue work, the stall's start and its likely cause. */

@@ -33,7 +33,7 @@ public final class RolloutsView {
                 .forEach(rollout -> table.row(
                         Cell.of(IdFormat.shown(rollout.getId())),
                         Cell.of(rollout.getCluster()),
-                        Cell.of(RolloutFacts.title(rollout)),
+                        Cell.of(rollout.getDescription()),
                         Cell.of(rollout.getMode()),
                         Cell.state(RolloutFacts.state(rollout)),
                         Cell.of(rollout.hasStartedAt() ? TimeFormat.full(rollout.getStartedAt()) : ""),

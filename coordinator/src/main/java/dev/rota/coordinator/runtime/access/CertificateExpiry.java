@@ -8,7 +8,7 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.CoordinatorState;
 import dev.rota.coordinator.ledger.Entry;
 import dev.rota.coordinator.port.Clock;
-import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.coordinator.runtime.doctor.Finding;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.Futures;
 import dev.rota.coordinator.runtime.loop.StateReader;
@@ -19,7 +19,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -56,7 +55,7 @@ public final class CertificateExpiry {
     }
 
     /** The warnings, the earliest expiry first. Those about agents name their cluster. */
-    public List<Doctor.Finding> findings() {
+    public List<Finding> findings() {
         Instant now = clock.now();
         CoordinatorState s = state.get();
         return inUse(s, now, c -> c.expiring(now))
@@ -73,7 +72,7 @@ public final class CertificateExpiry {
         }
         checked = now;
         String id = Entry.Announced.CERTIFICATE_EXPIRY + LocalDate.ofInstant(now, ZoneOffset.UTC);
-        List<Doctor.Finding> findings =
+        List<Finding> findings =
                 id.equals(announced) || state.get().requests().containsKey(id) ? List.of() : findings();
         if (findings.isEmpty()) {
             return;
@@ -100,26 +99,22 @@ public final class CertificateExpiry {
         };
     }
 
-    private static Doctor.Finding finding(KnownCertificate c, CoordinatorState s, Instant now) {
+    private static Finding finding(KnownCertificate c, CoordinatorState s, Instant now) {
         String name = c.principal().name();
         boolean agent = c.principal().kind() == Principal.Kind.AGENT;
         boolean expired = !now.isBefore(c.expiresAt());
-        return new Doctor.Finding(
-                "",
-                agent
-                        ? s.inventory()
-                                .clusterOf(name)
-                                .map(Inventory.Cluster::name)
-                                .orElse("")
-                        : "",
-                agent ? name : "",
-                DiagnosticCode.CERTIFICATE_EXPIRY.name(),
-                "the certificate of " + c.principal() + (expired ? " expired on " : " expires on ")
-                        + LocalDate.ofInstant(c.expiresAt(), ZoneOffset.UTC),
-                Optional.empty(),
-                "",
-                false,
-                advice(c, expired));
+        return new Finding(
+                        agent
+                                ? s.inventory()
+                                        .clusterOf(name)
+                                        .map(Inventory.Cluster::name)
+                                        .orElse("")
+                                : "",
+                        DiagnosticCode.CERTIFICATE_EXPIRY,
+                        "the certificate of " + c.principal() + (expired ? " expired on " : " expires on ")
+                                + LocalDate.ofInstant(c.expiresAt(), ZoneOffset.UTC),
+                        advice(c, expired))
+                .withNode(agent ? name : "");
     }
 
     private static String advice(KnownCertificate c, boolean expired) {

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.runtime.advice;
 
+import dev.rota.contract.text.Labelled;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.NameLists;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
  */
 public record Impact(Service service, String sentence, List<String> failingNodes) {
     /** The state of the service as a whole. */
-    public enum Service {
+    public enum Service implements Labelled {
         SERVING,
         DEGRADED,
         DOWN,

@@ -1,13 +1,12 @@
 package dev.rota.coordinator.runtime.advice;
 
-import com.google.common.collect.Streams;
 import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.coordinator.runtime.advice.model.Situation;
-import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.coordinator.runtime.doctor.Finding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +29,7 @@ final class ProblemSummary {
                             + (r.status().waitsSince().isPresent() ? ": " : " and waits for ")
                             + why.awaited().text());
         });
-        for (Doctor.Finding finding : findings(s)) {
+        for (Finding finding : findings(s)) {
             String subject = finding.node().isEmpty() ? finding.code() : finding.node();
             // That a node is stopped says more than that it was drained before.
             if (finding.code().equals(DiagnosticCode.STOPPED.name()) || !bySubject.containsKey(subject)) {
@@ -46,7 +45,7 @@ final class ProblemSummary {
     }
 
     /** In a partition every node has drifted, and that adds nothing. The active rollout has its own sentence. */
-    private static List<Doctor.Finding> findings(Situation s) {
+    private static List<Finding> findings(Situation s) {
         boolean apart = s.has(HoldCode.MEMBERS_DISAGREE);
         return s.assessment().trouble().stream()
                 .filter(finding ->
@@ -57,12 +56,10 @@ final class ProblemSummary {
 
     /** What the last rollout has lost and nobody has brought back or accepted. No remedy can, except a restore. The upkeep follows. */
     static List<String> warnings(Situation s) {
-        Stream<String> losses = Streams.findLast(s.rollouts().stream())
-                .filter(r -> s.active().isEmpty())
-                .stream()
+        Stream<String> losses = s.idle().last(s.name()).filter(r -> s.active().isEmpty()).stream()
                 .flatMap(r -> CensusResult.stillMissing(r, s.survey().nodes()).stream()
                         .map(loss -> "since rollout " + r.id() + ": " + loss));
-        return Stream.concat(losses, s.assessment().upkeep().stream().map(Doctor.Finding::sentence))
+        return Stream.concat(losses, s.assessment().upkeep().stream().map(Finding::sentence))
                 .toList();
     }
 }

@@ -8,6 +8,7 @@ import dev.rota.coordinator.domain.access.ProviderNames;
 import dev.rota.coordinator.domain.access.Revocation;
 import dev.rota.coordinator.domain.audit.Approval;
 import dev.rota.coordinator.domain.plan.Plan;
+import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
@@ -77,7 +78,7 @@ public final class ApprovalPolicy {
             return;
         }
         String revoked = approvals(plan).stream().map(Approval::by).collect(Collectors.joining(", "));
-        throw refusal((plan.operation().spansAllClusters()
+        String cause = (plan.operation().spansAllClusters()
                         ? "a self-upgrade"
                         : "cluster "
                                 + plan.clusters().stream()
@@ -85,9 +86,10 @@ public final class ApprovalPolicy {
                                         .findFirst()
                                         .orElseThrow())
                 + " requires approval"
-                + (revoked.isEmpty() ? "" : ", and approver " + revoked + " has since been revoked")
-                + ": an operator other than " + plan.createdBy() + " must run 'rota plan approve " + plan.shortId()
-                + (applied ? "'" : "'; then run 'rota apply " + plan.shortId() + " --wait'"));
+                + (revoked.isEmpty() ? "" : ", and approver " + revoked + " has since been revoked");
+        String advice = "an operator other than " + plan.createdBy() + " must run 'rota plan approve " + plan.shortId()
+                + (applied ? "'" : "'; then run 'rota apply " + plan.shortId() + " --wait'");
+        throw Refusal.of(new PlanResult.Refused(RefusalCode.APPROVAL_REQUIRED, cause, advice));
     }
 
     /** Refuses a script's operation, whose plan would be made and applied with no one to review it. */

@@ -110,8 +110,7 @@ final class WindowUsage {
 
     /** Whether no rollout has started in the plan's cluster since the plan was created. */
     private boolean ahead(Plan plan) {
-        return state.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(plan.cluster()))
+        return state.rolloutsOf(plan.cluster())
                 .noneMatch(r -> r.plan().id().equals(plan.id()) || r.startedAt().isAfter(plan.createdAt()));
     }
 

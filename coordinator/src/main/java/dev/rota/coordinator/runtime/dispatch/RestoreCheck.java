@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Detects that the agents have run steps which an active rollout does not know, as happens when the journal is restored from a backup,
@@ -50,12 +49,10 @@ public final class RestoreCheck {
 
     /** Puts the conflict, if there is one, first in an explanation, and leaves abort as the only answer. */
     public static WaitExplanation explain(WaitExplanation why, RolloutState rollout, Function<String, LiveNode> nodes) {
+        boolean isCause =
+                rollout.history().stream().anyMatch(step -> step.facts().containsKey(FACT));
         return conflict(rollout, nodes)
-                .map(conflict -> why.withEvidence(Stream.concat(
-                                        Stream.of(conflict)
-                                                .filter(c -> !why.waitingFor().contains(c)),
-                                        why.evidence().stream())
-                                .toList())
+                .map(conflict -> why.withEvidenceFirst(isCause ? List.of() : List.of(conflict))
                         .withAnswers(why.answers().stream()
                                 .filter(a -> a.name().equals("abort"))
                                 .toList()))

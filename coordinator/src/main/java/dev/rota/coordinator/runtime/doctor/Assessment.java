@@ -2,7 +2,6 @@ package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.rollout.state.HoldCode;
-import dev.rota.coordinator.runtime.doctor.Doctor.Finding;
 import java.util.List;
 
 /**

@@ -12,8 +12,6 @@ import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.ClockSkewMonitor;
-import dev.rota.coordinator.runtime.calendar.Forecasts;
-import dev.rota.coordinator.runtime.doctor.Doctor.Finding;
 import dev.rota.coordinator.runtime.loop.CoordinatorMembers;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import java.time.Duration;
@@ -24,28 +22,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Diagnoses calendar problems and clock skew. */
-public final class CalendarDoctor {
+public record CalendarDoctor(StateReader state, CoordinatorMembers members, Clock clock, ClockSkewMonitor clocks) {
     /** A global pause that lasts longer has probably been forgotten. */
     private static final Duration FORGOTTEN = Duration.ofDays(1);
 
     /** The codes of waits that only an operator can end. */
     private static final Set<String> NEED_AN_OPERATOR =
             Set.of(CalendarAdmission.STALE_PLAN, CalendarAdmission.NO_WINDOW);
-
-    private final StateReader state;
-    private final CoordinatorMembers members;
-    private final Forecasts forecasts;
-    private final Clock clock;
-    private final ClockSkewMonitor clocks;
-
-    public CalendarDoctor(
-            StateReader state, CoordinatorMembers members, Forecasts forecasts, Clock clock, ClockSkewMonitor clocks) {
-        this.state = state;
-        this.members = members;
-        this.forecasts = forecasts;
-        this.clock = clock;
-        this.clocks = clocks;
-    }
 
     /** The findings that concern no particular cluster. */
     public List<Finding> general() {
@@ -54,14 +37,12 @@ public final class CalendarDoctor {
         List<Finding> all = new ArrayList<>();
         calendar.globalPause()
                 .filter(s -> s.at().plus(FORGOTTEN).isBefore(now))
-                .ifPresent(s -> all.add(finding(
-                        "",
-                        "",
-                        CalendarAdmission.ALL_HELD,
-                        s.by() + " paused all rollouts: " + s.reason(),
-                        Optional.of(s.at()),
-                        "",
-                        "rota hold --release")));
+                .ifPresent(s -> all.add(new Finding(
+                                "",
+                                CalendarAdmission.ALL_HELD,
+                                s.by() + " paused all rollouts: " + s.reason(),
+                                "rota hold --release")
+                        .withSince(s.at())));
         calendar.windows().values().forEach(w -> window(w, now).ifPresent(all::add));
         ClockSkewMonitor.Verdict verdict = clocks.verdict();
         verdict.own()
@@ -84,58 +65,38 @@ public final class CalendarDoctor {
     }
 
     private Finding jumped(ClockSkewMonitor.Jump jump) {
-        return finding(
-                "",
-                "",
-                DiagnosticCode.CLOCK_JUMPED.name(),
-                "the clock of coordinator " + members.own() + " jumped "
-                        + (jump.by().isNegative() ? "back" : "forward") + " by "
-                        + DurationText.text(jump.by().abs()) + "; a window may have opened or closed unnoticed",
-                Optional.of(jump.at()),
-                "",
-                "check the next openings (rota windows preview) and the host's time service (timedatectl)");
+        return new Finding(
+                        "",
+                        DiagnosticCode.CLOCK_JUMPED,
+                        "the clock of coordinator " + members.own() + " jumped "
+                                + (jump.by().isNegative() ? "back" : "forward") + " by "
+                                + DurationText.text(jump.by().abs()) + "; a window may have opened or closed unnoticed",
+                        "check the next openings (rota windows preview) and the host's time service (timedatectl)")
+                .withSince(jump.at());
     }
 
     private static Optional<Finding> window(Window w, Instant now) {
         Optional<String> problem = Openings.problem(w);
         if (problem.isPresent()) {
-            return Optional.of(finding(
+            return Optional.of(new Finding(
                     "",
-                    "",
-                    RefusalCode.WINDOW_BROKEN.name(),
+                    RefusalCode.WINDOW_BROKEN,
                     "window " + w.name() + " never opens: " + problem.get(),
-                    Optional.empty(),
-                    "",
                     "correct it: rota windows add " + w.name() + " --replace ..."));
         }
         return Openings.after(w, now).hasNext()
                 ? Optional.empty()
-                : Optional.of(finding(
+                : Optional.of(new Finding(
                         "",
-                        "",
-                        RefusalCode.WINDOW_OVER.name(),
+                        RefusalCode.WINDOW_OVER,
                         "window " + w.name() + " will not open again",
-                        Optional.empty(),
-                        "",
                         "rota windows remove " + w.name()));
     }
 
     /** The findings for a cluster and its nodes. */
     public List<Finding> cluster(Inventory.Cluster cluster) {
         List<Finding> all = new ArrayList<>();
-        Optional<RolloutState> active = state.get().active(cluster.name());
-        active.flatMap(CalendarDoctor::stuck).ifPresent(all::add);
-        active.filter(r -> all.isEmpty() && !forecasts.of(r).alarm().isEmpty())
-                .ifPresent(r -> all.add(finding(
-                        cluster.name(),
-                        "",
-                        RefusalCode.NEVER_FITS.name(),
-                        "rollout " + r.id() + " cannot finish in the upcoming openings: "
-                                + forecasts.of(r).alarm(),
-                        Optional.empty(),
-                        r.id(),
-                        "extend the window (rota windows add NAME --replace), or abort: rota rollouts abort "
-                                + r.id())));
+        state.get().active(cluster.name()).flatMap(CalendarDoctor::stuck).ifPresent(all::add);
         clocks.verdict().others().stream()
                 .filter(o -> o.agent() && cluster.nodeNames().contains(o.name()))
                 .forEach(o -> all.add(clock(
@@ -146,37 +107,23 @@ public final class CalendarDoctor {
     /** Reports a rollout that waits for the calendar and cannot continue without an operator. */
     private static Optional<Finding> stuck(RolloutState r) {
         return r.status() instanceof RolloutStatus.WaitingForCalendar b && NEED_AN_OPERATOR.contains(b.code())
-                ? Optional.of(finding(
-                        r.plan().cluster(),
-                        "",
-                        b.code(),
-                        "rollout " + r.id() + " cannot continue: " + b.sentence(),
-                        Optional.of(b.since()),
-                        r.id(),
-                        "rota why " + r.id()))
+                ? Optional.of(new Finding(
+                                r.plan().cluster(),
+                                b.code(),
+                                "rollout " + r.id() + " cannot continue: " + b.sentence(),
+                                "rota why " + r.id())
+                        .withSince(b.since())
+                        .withRollout(r.id()))
                 : Optional.empty();
     }
 
     private static Finding clock(String cluster, String node, String whose, Duration ahead, String therefore) {
-        return finding(
-                cluster,
-                node,
-                CalendarAdmission.CLOCK_SKEW,
-                whose + " is " + DurationText.text(ahead.abs()) + " " + (ahead.isNegative() ? "behind" : "ahead of")
-                        + " the others; " + therefore,
-                Optional.empty(),
-                "",
-                "correct the clock on that host and check its time service (timedatectl)");
-    }
-
-    private static Finding finding(
-            String cluster,
-            String node,
-            String code,
-            String sentence,
-            Optional<Instant> since,
-            String rollout,
-            String advice) {
-        return new Finding("", cluster, node, code, sentence, since, rollout, false, advice);
+        return new Finding(
+                        cluster,
+                        CalendarAdmission.CLOCK_SKEW,
+                        whose + " is " + DurationText.text(ahead.abs()) + " "
+                                + (ahead.isNegative() ? "behind" : "ahead of") + " the others; " + therefore,
+                        "correct the clock on that host and check its time service (timedatectl)")
+                .withNode(node);
     }
 }

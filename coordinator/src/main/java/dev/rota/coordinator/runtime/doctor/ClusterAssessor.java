@@ -9,7 +9,6 @@ import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.rollout.state.HoldCode;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
-import dev.rota.coordinator.runtime.doctor.Doctor.Finding;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,8 +112,7 @@ public record ClusterAssessor(
         }
         return Optional.of(new Finding(
                 cluster.name(),
-                "",
-                RefusalCode.MIXED_VERSIONS.name(),
+                RefusalCode.MIXED_VERSIONS,
                 "the nodes have different releases: "
                         + releases.stream().map(Version::text).collect(Collectors.joining(", ")),
                 "bring all nodes to one release"));

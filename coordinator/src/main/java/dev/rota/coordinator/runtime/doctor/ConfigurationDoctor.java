@@ -10,17 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reports configuration files that are not in force, or that contradict the nodes added at run time. */
-public final class ConfigurationDoctor {
-    private final ClusterConfig config;
-    private final CoordinatorMembers members;
+public record ConfigurationDoctor(ClusterConfig config, CoordinatorMembers members) {
 
-    public ConfigurationDoctor(ClusterConfig config, CoordinatorMembers members) {
-        this.config = config;
-        this.members = members;
-    }
-
-    List<Doctor.Finding> findings() {
-        List<Doctor.Finding> all = new ArrayList<>();
+    public List<Finding> findings() {
+        List<Finding> all = new ArrayList<>();
         for (String conflict : ConfigurationChanges.conflicts(config.settings(), config.changes())) {
             all.add(finding(members.own(), conflict));
         }
@@ -41,10 +34,9 @@ public final class ConfigurationDoctor {
                     .toList();
             if (!keys.isEmpty()) {
                 all.add(
-                        new Doctor.Finding(
+                        new Finding(
                                 "",
-                                "",
-                                DiagnosticCode.CONFIGURATION.name(),
+                                DiagnosticCode.CONFIGURATION,
                                 "the configuration of coordinator " + other.name()
                                         + " differs from that of the leader, " + members.own() + ", in: "
                                         + String.join(", ", keys),
@@ -54,11 +46,10 @@ public final class ConfigurationDoctor {
         return all;
     }
 
-    private static Doctor.Finding finding(String coordinator, String problem) {
-        return new Doctor.Finding(
+    private static Finding finding(String coordinator, String problem) {
+        return new Finding(
                 "",
-                "",
-                DiagnosticCode.CONFIGURATION.name(),
+                DiagnosticCode.CONFIGURATION,
                 "coordinator " + coordinator + ": " + problem,
                 "correct the file until 'rota-coordinator check' accepts it, then reload " + coordinator
                         + " (SIGHUP), or restart it if a setting needs that");

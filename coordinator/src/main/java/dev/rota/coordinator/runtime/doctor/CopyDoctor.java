@@ -46,7 +46,7 @@ public record CopyDoctor(StateReader state, ClusterConfig config, CopyMonitor co
         Map<String, BackupList> lists = copies.known(c.nodeNames());
         boolean required = config.copies(cluster).filter(CopyPolicy::required).isPresent();
         String backUp = "'rota backup " + cluster + "' makes a new backup and copies it";
-        Set<Doctor.Finding> findings = new LinkedHashSet<>();
+        Set<Finding> findings = new LinkedHashSet<>();
         List<String> warnings = new ArrayList<>();
         for (String node : lists.keySet()) {
             copies.status(cluster, node).flatMap(CopyStatus::problem).ifPresent(trouble -> {
@@ -54,10 +54,11 @@ public record CopyDoctor(StateReader state, ClusterConfig config, CopyMonitor co
                 if (trouble.code() == DiagnosticCode.COPY_DAMAGED) {
                     String repair =
                             "run 'restic check --read-data' and repair the repository as it says, or name a new one; then ";
-                    findings.add(new Doctor.Finding(cluster, "", code, trouble.sentence(), repair + backUp));
+                    findings.add(new Finding(cluster, code, trouble.sentence(), repair + backUp));
                 } else if (required || trouble.lost()) {
-                    findings.add(new Doctor.Finding(
-                            cluster, node, code, trouble.sentence(), "once the repository can be used, " + backUp));
+                    findings.add(
+                            new Finding(cluster, code, trouble.sentence(), "once the repository can be used, " + backUp)
+                                    .withNode(node));
                 } else {
                     warnings.add(trouble.sentence() + "; once the repository can be used, " + backUp);
                 }
@@ -80,7 +81,7 @@ public record CopyDoctor(StateReader state, ClusterConfig config, CopyMonitor co
     }
 
     /** The latest backup or drill, if it has failed. An upgrade's backup makes up for a failed one. */
-    private Optional<Doctor.Finding> failed(String cluster, boolean drill, Enum<?> code, String advice) {
+    private Optional<Finding> failed(String cluster, boolean drill, Enum<?> code, String advice) {
         return Lists.reverse(state.get().inOrder()).stream()
                 .filter(r ->
                         r.plan().cluster().equals(cluster) && r.plan().options().verify() == drill)
@@ -89,20 +90,17 @@ public record CopyDoctor(StateReader state, ClusterConfig config, CopyMonitor co
                                 && (drill || !r.plan().nodesWith(Phase.BACKUP).isEmpty())))
                 .findFirst()
                 .filter(CopyDoctor::isFailedBackup)
-                .map(r -> new Doctor.Finding(
-                        "",
-                        cluster,
-                        "",
-                        code.name(),
-                        RolloutDescriptions.does(r.plan()) + " has failed"
-                                + r.rollbacks().values().stream()
-                                        .findFirst()
-                                        .map(back -> ": " + back.why())
-                                        .orElse(""),
-                        r.status().endedAt(),
-                        r.id(),
-                        false,
-                        advice));
+                .map(r -> new Finding(
+                                cluster,
+                                code,
+                                RolloutDescriptions.does(r.plan()) + " has failed"
+                                        + r.rollbacks().values().stream()
+                                                .findFirst()
+                                                .map(back -> ": " + back.why())
+                                                .orElse(""),
+                                advice)
+                        .withSince(r.status().endedAt())
+                        .withRollout(r.id()));
     }
 
     private static boolean isFailedBackup(RolloutState r) {

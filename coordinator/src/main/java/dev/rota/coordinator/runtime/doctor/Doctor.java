@@ -2,6 +2,8 @@ package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.contract.protocol.Phase;
 import dev.rota.contract.protocol.RefusalCode;
+import dev.rota.contract.recipe.Recipe;
+import dev.rota.contract.version.Version;
 import dev.rota.coordinator.domain.Compensation;
 import dev.rota.coordinator.domain.DiagnosticCode;
 import dev.rota.coordinator.domain.calendar.Calendar;
@@ -10,6 +12,7 @@ import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.ReloadAnswers;
 import dev.rota.coordinator.explain.WaitExplanation;
+import dev.rota.coordinator.history.ReloadHistory;
 import dev.rota.coordinator.ledger.ClusterQueue;
 import dev.rota.coordinator.ledger.DataRecords;
 import dev.rota.coordinator.ledger.Finalization;
@@ -18,6 +21,7 @@ import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.Topology;
 import dev.rota.coordinator.plan.data.DataAdvice;
 import dev.rota.coordinator.plan.rollback.RepairPlanner;
+import dev.rota.coordinator.plan.upgrade.VersionSpread;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.rollout.state.GatePurpose;
 import dev.rota.coordinator.rollout.state.HoldCode;
@@ -33,105 +37,48 @@ import dev.rota.coordinator.runtime.dispatch.SilentAgentMonitor;
 import dev.rota.coordinator.runtime.drift.ModuleMonitor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Diagnoses problems that need an operator, from the committed state and the latest agent reports. */
-public final class Doctor {
-
-    private final StateReader state;
-    private final ClusterConfig config;
-    private final AgentRegistry agents;
-    private final SilentAgentMonitor silentAgents;
-    private final ModuleMonitor moduleWatch;
-    private final Repairs repairs;
-    private final ClusterRecipes revisions;
-    private final ConfigurationDoctor configuration;
-    private final Clock clock;
-
-    public Doctor(
-            StateReader state,
-            ClusterConfig config,
-            AgentRegistry agents,
-            SilentAgentMonitor silentAgents,
-            ModuleMonitor moduleWatch,
-            Repairs repairs,
-            ClusterRecipes revisions,
-            ConfigurationDoctor configuration,
-            Clock clock) {
-        this.state = state;
-        this.config = config;
-        this.agents = agents;
-        this.silentAgents = silentAgents;
-        this.moduleWatch = moduleWatch;
-        this.repairs = repairs;
-        this.revisions = revisions;
-        this.configuration = configuration;
-        this.clock = clock;
-    }
-
-    /**
-     * A problem that needs an operator's attention.
-     *
-     * @param id identifies it for a repair; empty if Rota cannot repair it
-     * @param node empty if it concerns no node
-     * @param code a stable identifier for the kind of problem
-     * @param rollout the rollout that caused it; empty if none did
-     * @param repairable whether a repair would undo it now
-     * @param advice the command to run, or why Rota does not repair it
-     */
-    public record Finding(
-            String id,
-            String cluster,
-            String node,
-            String code,
-            String sentence,
-            Optional<Instant> since,
-            String rollout,
-            boolean repairable,
-            String advice) {
-        /** A problem of unknown age that no rollout caused, and that Rota cannot repair. */
-        public Finding(String cluster, String node, String code, String sentence, String advice) {
-            this("", cluster, node, code, sentence, Optional.empty(), "", false, advice);
-        }
-
-        public boolean is(Enum<?> cause) {
-            return code.equals(cause.name());
-        }
-    }
+public record Doctor(
+        StateReader state,
+        ClusterConfig config,
+        AgentRegistry agents,
+        SilentAgentMonitor silentAgents,
+        ModuleMonitor moduleWatch,
+        Repairs repairs,
+        ClusterRecipes revisions,
+        ConfigurationDoctor configuration,
+        Clock clock) {
 
     /** The findings for a cluster. */
     public List<Finding> cluster(Inventory.Cluster cluster) {
         List<Finding> all = new ArrayList<>();
         advice(cluster).stream()
                 .flatMap(advice -> advice.questions().open().stream())
-                .forEach(q -> all.add(new Finding(
-                        cluster.name(),
-                        q.subject().equals(cluster.name()) ? "" : q.subject(),
-                        RefusalCode.DATA_UNKNOWN.name(),
-                        q.problem(),
-                        q.answers())));
+                .forEach(q -> all.add(new Finding(cluster.name(), RefusalCode.DATA_UNKNOWN, q.problem(), q.answers())
+                        .withNode(q.subject().equals(cluster.name()) ? "" : q.subject())));
         all.addAll(leftOver(cluster.name(), state.get().clusterFacts().leftOver(cluster.name())));
         for (String n : cluster.nodeNames()) {
             Optional.ofNullable(state.get().clusterFacts().recorded().get(n))
                     .filter(r -> !r.drift().isEmpty())
                     .ifPresent(r -> all.add(new Finding(
-                            "",
-                            cluster.name(),
-                            n,
-                            RefusalCode.DRIFT.name(),
-                            n + " " + String.join("; ", r.drift()),
-                            r.driftSince(),
-                            "",
-                            false,
-                            "correct the node, or accept the change: rota nodes accept " + n + " --reason TEXT")));
+                                    cluster.name(),
+                                    RefusalCode.DRIFT,
+                                    n + " " + String.join("; ", r.drift()),
+                                    "correct the node, or accept the change: rota nodes accept " + n + " --reason TEXT")
+                            .withNode(n)
+                            .withSince(r.driftSince())));
         }
         Optional<RolloutState> active = state.get().active(cluster.name());
         active.flatMap(this::waits).ifPresent(all::add);
@@ -142,11 +89,7 @@ public final class Doctor {
             advice(cluster).ifPresent(advice -> all.addAll(data(cluster, advice)));
             unfinishedFinalize(cluster.name()).ifPresent(all::add);
             repairs.recipe(cluster)
-                    .flatMap(recipe -> VersionDoctor.finding(
-                            cluster,
-                            recipe,
-                            agents.observations(cluster),
-                            state.get().releasesOf(cluster.recipe())))
+                    .flatMap(recipe -> tooManyVersions(cluster, recipe))
                     .ifPresent(all::add);
         }
         // A rollout that waits must not hide a node that should serve and is down.
@@ -167,17 +110,30 @@ public final class Doctor {
                             .refusal()
                             .ifPresent(r -> all.add(new Finding(
                                     cluster.name(),
-                                    "",
                                     r.code(),
                                     r.sentence(),
                                     "correct it; no plan can be made until then")));
                 }
                 revisions
                         .difference(cluster, recipe)
-                        .ifPresent(r -> all.add(new Finding(cluster.name(), "", r.code(), r.cause(), r.advice())));
+                        .ifPresent(r -> all.add(new Finding(cluster.name(), r.code(), r.cause(), r.advice())));
             });
         }
         return List.copyOf(all);
+    }
+
+    /** Only manual upgrades leave more than two. */
+    private Optional<Finding> tooManyVersions(Inventory.Cluster cluster, Recipe recipe) {
+        SortedMap<String, Version> running = new TreeMap<>();
+        agents.observations(cluster).forEach((node, o) -> o.version().ifPresent(version -> running.put(node, version)));
+        Set<Version> versions = new TreeSet<>(running.values());
+        if (versions.size() <= 2) {
+            return Optional.empty();
+        }
+        String sentence = "the nodes run " + versions + ", and a cluster may run at most two versions";
+        var spread =
+                new VersionSpread(cluster.name(), recipe, running, state.get().releasesOf(cluster.recipe()));
+        return Optional.of(new Finding(cluster.name(), RefusalCode.MIXED_VERSIONS, sentence, spread.advice()));
     }
 
     private Optional<DataAdvice> advice(Inventory.Cluster cluster) {
@@ -198,7 +154,6 @@ public final class Doctor {
         if (shared.isPresent()) {
             return List.of(new Finding(
                     cluster.name(),
-                    "",
                     shared.get().code(),
                     "the shared data is half migrated",
                     shared.get().sentence()));
@@ -209,11 +164,11 @@ public final class Doctor {
                         .current(node, view)
                         .filter(unfit -> !RefusalCode.DATA_UNKNOWN.matches(unfit.code()))
                         .map(unfit -> new Finding(
-                                cluster.name(),
-                                node,
-                                unfit.code(),
-                                "the release on " + node + " does not fit its data",
-                                unfit.sentence()))
+                                        cluster.name(),
+                                        unfit.code(),
+                                        "the release on " + node + " does not fit its data",
+                                        unfit.sentence())
+                                .withNode(node))
                         .stream())
                 .toList();
     }
@@ -227,16 +182,13 @@ public final class Doctor {
                                 && r.nodes().keySet().stream().anyMatch(n -> r.begun(n, Phase.FINALIZE)))
                         .reduce((earlier, later) -> later)
                         .map(r -> new Finding(
-                                "",
-                                cluster,
-                                "",
-                                RefusalCode.FINALIZE_PENDING.name(),
-                                "rollout " + r.id() + " began to finalize "
-                                        + upgrade.hop().to() + " and did not finish",
-                                r.status().endedAt(),
-                                r.id(),
-                                false,
-                                "remove the cause, then run: rota rollouts finalize " + upgrade.id())));
+                                        cluster,
+                                        RefusalCode.FINALIZE_PENDING,
+                                        "rollout " + r.id() + " began to finalize "
+                                                + upgrade.hop().to() + " and did not finish",
+                                        "remove the cause, then run: rota rollouts finalize " + upgrade.id())
+                                .withSince(r.status().endedAt())
+                                .withRollout(r.id())));
     }
 
     /** The problems of the nodes that a running repair does not return to service. */
@@ -279,47 +231,45 @@ public final class Doctor {
             return Optional.empty();
         }
         return Optional.of(new Finding(
-                "",
-                r.plan().cluster(),
-                why.node().orElse(""),
-                why.code().isEmpty() ? r.status().label().toUpperCase(Locale.ROOT) : why.code(),
-                "rollout " + r.id() + " is " + r.status().label() + (needsOperator ? ": " : " and waits for ")
-                        + why.waitingFor()
-                        + OutsideChanges.whileWaiting(r, n -> agents.node(n).observation()).stream()
-                                .map(change -> "; " + change)
-                                .collect(Collectors.joining()),
-                why.since(),
-                r.id(),
-                false,
-                "rota why " + r.id() + " shows the details and the possible answers"));
+                        r.plan().cluster(),
+                        why.code().isEmpty() ? r.status().label().toUpperCase(Locale.ROOT) : why.code(),
+                        "rollout " + r.id() + " is " + r.status().label() + (needsOperator ? ": " : " and waits for ")
+                                + why.waitingFor()
+                                + OutsideChanges.whileWaiting(
+                                                r, n -> agents.node(n).observation())
+                                        .stream()
+                                        .map(change -> "; " + change)
+                                        .collect(Collectors.joining()),
+                        "rota why " + r.id() + " shows the details and the possible answers")
+                .withNode(why.node().orElse(""))
+                .withSince(why.since())
+                .withRollout(r.id()));
     }
 
     /**
      * Reports modules whose versions differ between nodes, and modules whose files a reload changed without proof that the new code runs.
      */
-    private List<Finding> modules(Inventory.Cluster cluster) {
+    public List<Finding> modules(Inventory.Cluster cluster) {
         List<Finding> all = new ArrayList<>();
         ModuleMonitor.Findings found = moduleWatch.of(cluster);
-        found.apart()
-                .forEach(a -> all.add(module(
-                        cluster,
-                        "",
-                        DiagnosticCode.MODULES_DIFFER.name(),
-                        a.sentence(),
-                        a.reload(),
-                        ReloadAnswers.advice(ReloadAnswers.ofDifference(state.get(), cluster.name(), a.reload())))));
+        for (ReloadHistory.Apart apart : found.apart()) {
+            String advice = ReloadAnswers.ofDifference(state.get(), cluster.name(), apart.reload());
+            all.add(new Finding(cluster.name(), DiagnosticCode.MODULES_DIFFER, apart.sentence(), advice)
+                    .withRollout(apart.reload()));
+        }
+        boolean mayBeLoading = state.get()
+                .active(cluster.name())
+                .filter(r -> !ClusterQueue.waitsToBegin(r))
+                .isPresent();
         found.stale().forEach((node, s) -> {
-            String advice = ReloadAnswers.advice(ReloadAnswers.of(state.get(), s.reload()));
-            all.add(module(
-                    cluster,
-                    node,
-                    DiagnosticCode.STALE_MODULES.name(),
-                    s.sentence(node),
-                    s.reload(),
-                    advice.isEmpty()
-                            ? "reload the installed modules on every node: 'rota reload " + cluster.name()
-                                    + " --modules " + String.join(",", s.modules()) + "'"
-                            : advice));
+            String advice = ReloadAnswers.of(state.get(), s.reload())
+                    .orElse("reload the installed modules on every node: 'rota reload " + cluster.name() + " --modules "
+                            + String.join(",", s.modules()) + "'");
+            if (!mayBeLoading || !s.why().isEmpty()) {
+                all.add(new Finding(cluster.name(), DiagnosticCode.STALE_MODULES, s.sentence(node), advice)
+                        .withNode(node)
+                        .withRollout(s.reload()));
+            }
         });
         return all;
     }
@@ -333,13 +283,8 @@ public final class Doctor {
     public List<String> lostFixes(Inventory.Cluster cluster) {
         return moduleWatch.of(cluster).lost().stream()
                 .map(id -> "no node has the modules of reload " + id + " any more; if they are still needed, "
-                        + ReloadAnswers.advice(ReloadAnswers.ofDifference(state.get(), cluster.name(), id)))
+                        + ReloadAnswers.ofDifference(state.get(), cluster.name(), id))
                 .toList();
-    }
-
-    private static Finding module(
-            Inventory.Cluster cluster, String node, String code, String sentence, String reload, String advice) {
-        return new Finding("", cluster.name(), node, code, sentence, Optional.empty(), reload, false, advice);
     }
 
     /** Whether a running rollout has every node in service, and a gate keeps the next turn from beginning. A blocker can do that for an hour. */
@@ -356,43 +301,28 @@ public final class Doctor {
     /** Reports an unhealthy or disconnected node that has no other finding. */
     private Optional<Finding> down(String cluster, String node) {
         LiveNode live = agents.node(node);
-        String code = live.connected() ? HoldCode.NODE_UNHEALTHY.name() : HoldCode.AGENT_SILENT.name();
-        String sentence = live.connected()
-                ? live.observation()
-                        .filter(o -> !o.healthy())
-                        .map(o -> node + " is not serving"
-                                + o.unhealthyReason()
-                                        .lines()
-                                        .findFirst()
-                                        .map(why -> ": " + why)
-                                        .orElse(""))
-                        .orElse("")
-                : "the agent of " + node + " is not connected";
-        return sentence.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Finding(
-                        "",
-                        cluster,
-                        node,
-                        code,
-                        sentence,
-                        live.connected() ? Optional.empty() : live.lastSeen(),
-                        "",
-                        false,
-                        state.get()
-                                        .registry()
-                                        .access()
-                                        .lockout(node)
-                                        .filter(revoked -> !live.connected())
-                                        .orElse("repair it manually; rota why " + node + " shows the details")
-                                + (live.connected()
-                                                && live.observation()
-                                                        .filter(o -> !o.answers())
-                                                        .isPresent()
-                                                && !DataRecords.of(state.get(), cluster)
-                                                        .contradicted(List.of(node))
-                                        ? ". If it is only stopped, start it"
-                                        : "")));
+        if (!live.connected()) {
+            String advice = state.get()
+                    .registry()
+                    .access()
+                    .lockout(node)
+                    .orElse("start rota-agent on " + node + ", or run 'rota-agent check' there");
+            return Optional.of(
+                    new Finding(cluster, HoldCode.AGENT_SILENT, "the agent of " + node + " is not connected", advice)
+                            .withNode(node)
+                            .withSince(live.lastSeen()));
+        }
+        return live.observation().filter(o -> !o.healthy()).map(o -> {
+            String why = o.unhealthyReason()
+                    .lines()
+                    .findFirst()
+                    .map(line -> ": " + line)
+                    .orElse("");
+            boolean mayStart =
+                    !o.answers() && !DataRecords.of(state.get(), cluster).contradicted(List.of(node));
+            String advice = "repair it manually" + (mayStart ? ". If it is only stopped, start it" : "");
+            return new Finding(cluster, HoldCode.NODE_UNHEALTHY, node + " is not serving" + why, advice).withNode(node);
+        });
     }
 
     /** Drift and membership problems cannot be detected on a node whose queries fail. */
@@ -404,16 +334,11 @@ public final class Doctor {
         return problems.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Finding(
-                        cluster,
-                        node,
-                        RefusalCode.QUERY_FAILED.name(),
-                        node + " could not be checked: " + String.join("; ", problems),
-                        "see 'rota why " + node + "' and the agent's log"));
-    }
-
-    /** The findings for the coordinators' configuration files. */
-    public List<Finding> configuration() {
-        return configuration.findings();
+                                cluster,
+                                RefusalCode.QUERY_FAILED,
+                                node + " could not be checked: " + String.join("; ", problems),
+                                "see 'rota why " + node + "' and the agent's log")
+                        .withNode(node));
     }
 
     /** A self-upgrade that waits for an operator. It belongs to no cluster of the inventory. */
@@ -470,15 +395,11 @@ public final class Doctor {
             case STOP -> DiagnosticCode.STOPPED.name();
             default -> DiagnosticCode.NOT_TAKEN_BACK.name();
         };
-        return new Finding(
-                c.id(),
-                cluster,
-                c.node(),
-                code,
-                c.sentence(),
-                Optional.of(c.since()),
-                c.rollout(),
-                why.isEmpty(),
-                why.orElse("rota doctor " + cluster + " --fix"));
+        return new Finding(cluster, code, c.sentence(), why.orElse("rota doctor " + cluster + " --fix"))
+                .withId(c.id())
+                .withNode(c.node())
+                .withSince(c.since())
+                .withRollout(c.rollout())
+                .withRepairable(why.isEmpty());
     }
 }

@@ -34,33 +34,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Records the observed state of nodes as expected, at an operator's request. */
-public final class DriftAcceptance {
+public record DriftAcceptance(
+        StateReader state,
+        ClusterConfig config,
+        AgentRegistry agents,
+        Proposer proposer,
+        ClusterObserver observer,
+        PlanPreconditions preconditions,
+        Clock clock) {
     private static final Logger LOG = LoggerFactory.getLogger(DriftAcceptance.class);
-
-    private final StateReader state;
-    private final ClusterConfig config;
-    private final AgentRegistry agents;
-    private final Proposer proposer;
-    private final ClusterObserver observer;
-    private final PlanPreconditions preconditions;
-    private final Clock clock;
-
-    public DriftAcceptance(
-            StateReader state,
-            ClusterConfig config,
-            AgentRegistry agents,
-            Proposer proposer,
-            ClusterObserver observer,
-            PlanPreconditions preconditions,
-            Clock clock) {
-        this.state = state;
-        this.config = config;
-        this.agents = agents;
-        this.proposer = proposer;
-        this.observer = observer;
-        this.preconditions = preconditions;
-        this.clock = clock;
-    }
 
     /**
      * What the operator says about the data; at most one of the first three.

@@ -10,14 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Reports what would keep the coordinators from surviving the loss of their leader. */
-public final class FailoverDoctor {
-    private final CoordinatorMembers members;
-    private final AgentRegistry agents;
-
-    public FailoverDoctor(CoordinatorMembers members, AgentRegistry agents) {
-        this.members = members;
-        this.agents = agents;
-    }
+public record FailoverDoctor(CoordinatorMembers members, AgentRegistry agents) {
 
     /** Renews what is known of the other coordinators, whose files may have been reloaded since the last poll. */
     public CompletableFuture<Void> askCoordinators() {
@@ -25,7 +18,7 @@ public final class FailoverDoctor {
     }
 
     /** One finding for the agents of a cluster that reach only the leader. While no other voter is connected, that is the problem instead. */
-    public Optional<Doctor.Finding> agents(Inventory.Cluster cluster) {
+    public Optional<Finding> agents(Inventory.Cluster cluster) {
         List<String> stranded = cluster.nodeNames().stream()
                 .filter(node -> agents.node(node).connected()
                         && !agents.node(node).othersUnreachable().isEmpty())
@@ -46,7 +39,7 @@ public final class FailoverDoctor {
                         "open the way to another coordinator, or add an address that leads to one to 'coordinators' in the agent's file"));
     }
 
-    public Optional<Doctor.Finding> voters() {
+    public Optional<Finding> voters() {
         return members.voters().size() == 2
                 ? Optional.of(finding(
                         "",
@@ -55,7 +48,7 @@ public final class FailoverDoctor {
                 : Optional.empty();
     }
 
-    private static Doctor.Finding finding(String cluster, String sentence, String advice) {
-        return new Doctor.Finding(cluster, "", DiagnosticCode.COORDINATOR.name(), sentence, advice);
+    private static Finding finding(String cluster, String sentence, String advice) {
+        return new Finding(cluster, DiagnosticCode.COORDINATOR, sentence, advice);
     }
 }

@@ -16,16 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Records an operator's confirmation that pending compensations were undone manually, where Rota cannot verify it. */
-public final class ManualRepairs {
+public record ManualRepairs(StateReader state, Proposer proposer) {
     private static final Logger LOG = LoggerFactory.getLogger(ManualRepairs.class);
-
-    private final StateReader state;
-    private final Proposer proposer;
-
-    public ManualRepairs(StateReader state, Proposer proposer) {
-        this.state = state;
-        this.proposer = proposer;
-    }
 
     /** Removes the compensations with these ids and returns the remaining ones. The cluster and its nodes need not exist any more. */
     public CompletableFuture<List<Compensation>> undone(

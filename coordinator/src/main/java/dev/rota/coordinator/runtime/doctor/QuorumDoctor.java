@@ -18,7 +18,7 @@ final class QuorumDoctor {
     private QuorumDoctor() {}
 
     /** One finding for each group in danger. A node whose group is unknown counts in every group that it may belong to. */
-    static List<Doctor.Finding> findings(Inventory.Cluster cluster, Recipe recipe, Map<String, NodeObservation> view) {
+    static List<Finding> findings(Inventory.Cluster cluster, Recipe recipe, Map<String, NodeObservation> view) {
         Topology topology = new Topology(cluster, recipe, view, List.of());
         return topology.groups(RolloutOptions.DEFAULT).stream()
                 .filter(NodeGroup::keepsQuorum)
@@ -35,7 +35,7 @@ final class QuorumDoctor {
     }
 
     /** A node that is not proven to be stopped may still serve, so it puts the quorum at risk but does not prove its loss. */
-    private static Optional<Doctor.Finding> finding(
+    private static Optional<Finding> finding(
             Inventory.Cluster cluster, GroupId group, List<String> nodes, Map<String, NodeObservation> view) {
         List<String> missing = nodes.stream()
                 .filter(n -> Optional.ofNullable(view.get(n))
@@ -52,10 +52,9 @@ final class QuorumDoctor {
                 .filter(n -> NodeStatus.of(n, view) == NodeStatus.STOPPED)
                 .toList();
         boolean lost = total - stopped.size() < majority;
-        return Optional.of(new Doctor.Finding(
+        return Optional.of(new Finding(
                 cluster.name(),
-                "",
-                (lost ? DiagnosticCode.QUORUM_LOST : DiagnosticCode.QUORUM_AT_RISK).name(),
+                (lost ? DiagnosticCode.QUORUM_LOST : DiagnosticCode.QUORUM_AT_RISK),
                 (lost
                                 ? "the quorum is lost"
                                 : serving == majority ? "one more failure breaks the quorum" : "the quorum may be lost")

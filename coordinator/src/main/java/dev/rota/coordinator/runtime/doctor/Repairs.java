@@ -39,35 +39,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Starts repair rollouts that undo side effects left by earlier rollouts. */
-public final class Repairs {
-
-    private final StateReader state;
-    private final ClusterConfig config;
-    private final ClusterRecipes revisions;
-    private final Proposer proposer;
-    private final ClusterObserver observer;
-    private final PlanPreconditions preconditions;
-    private final RolloutCommands rollouts;
-    private final Clock clock;
-
-    public Repairs(
-            StateReader state,
-            ClusterConfig config,
-            ClusterRecipes revisions,
-            Proposer proposer,
-            ClusterObserver observer,
-            PlanPreconditions preconditions,
-            RolloutCommands rollouts,
-            Clock clock) {
-        this.state = state;
-        this.config = config;
-        this.revisions = revisions;
-        this.proposer = proposer;
-        this.observer = observer;
-        this.preconditions = preconditions;
-        this.rollouts = rollouts;
-        this.clock = clock;
-    }
+public record Repairs(
+        StateReader state,
+        ClusterConfig config,
+        ClusterRecipes revisions,
+        Proposer proposer,
+        ClusterObserver observer,
+        PlanPreconditions preconditions,
+        RolloutCommands rollouts,
+        Clock clock) {
 
     /** The repair rollout, if one was started, and the compensations that it omits, with the reasons. */
     public record Outcome(Optional<RolloutState> rollout, List<RepairPlanner.Kept> kept) {
@@ -160,16 +140,17 @@ public final class Repairs {
                         c.node(),
                         "rollout " + c.rollout() + " did not finish the rejoin of " + c.node()
                                 + ", whose data may not fit its release"));
-        Optional<String> unfinished = state.get().inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(cluster.name())
-                        && !r.plan().operation().keepsReleaseAndData())
+        Optional<String> unfinished = state.get()
+                .rolloutsOf(cluster.name())
+                .filter(r -> !r.plan().operation().keepsReleaseAndData())
                 .reduce((earlier, later) -> later)
                 .flatMap(FailedRollback::unfinishedRestore);
         Set<String> startable =
                 RolloutHistory.startable(state.get(), cluster.name(), chosen).keySet();
         for (Compensation c : chosen) {
-            state.get().inOrder().stream()
-                    .filter(r -> r.plan().cluster().equals(cluster.name()) && r.attempts(c.node(), Phase.START) > 0)
+            state.get()
+                    .rolloutsOf(cluster.name())
+                    .filter(r -> r.attempts(c.node(), Phase.START) > 0)
                     .reduce((earlier, later) -> later)
                     .flatMap(r -> FailedRollback.advice(r, c.node()))
                     .or(() -> unfinished.filter(text -> !startable.contains(c.node())))

@@ -14,7 +14,6 @@ import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import java.util.List;
-import java.util.Optional;
 
 /** Explains what a rollout waits for, from its record and from what lies outside it: agents, recipes and the journal. Thread-safe. */
 public record RolloutExplainer(
@@ -40,22 +39,17 @@ public record RolloutExplainer(
                         OutsideChanges.whileWaiting(s, n -> agents.node(n).observation()));
         return journal.full()
                 .filter(cause -> !s.status().ended())
-                .map(cause -> journalFull(why, cause))
+                .map(cause -> journalFull(s, why, cause))
                 .orElseGet(() -> RestoreCheck.explain(why, s, agents::node));
     }
 
     /** No result and no answer can be recorded, so the committed state may be behind the nodes. */
-    private static WaitExplanation journalFull(WaitExplanation recorded, String cause) {
-        return new WaitExplanation(
-                RefusalCode.JOURNAL.name(),
-                recorded.state(),
-                Awaited.event("space for the journal: " + cause),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(
-                        "agents keep their results until the journal can record them",
-                        "at the last recorded change, the rollout was waiting for: " + recorded.waitingFor()),
-                List.of());
+    private static WaitExplanation journalFull(RolloutState s, WaitExplanation recorded, String cause) {
+        List<String> evidence = List.of(
+                "agents keep their results until the journal can record them",
+                "at the last recorded change, the rollout was waiting for: " + recorded.waitingFor());
+        return WaitExplanation.of(
+                        s, RefusalCode.JOURNAL.name(), Awaited.event("space for the journal: " + cause), evidence)
+                .withAnswers(List.of());
     }
 }

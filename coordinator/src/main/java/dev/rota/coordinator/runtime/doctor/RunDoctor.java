@@ -1,7 +1,6 @@
 package dev.rota.coordinator.runtime.doctor;
 
 import dev.rota.coordinator.domain.DiagnosticCode;
-import dev.rota.coordinator.runtime.doctor.Doctor.Finding;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.script.AdvanceChecks;
 import dev.rota.coordinator.runtime.script.StandingScripts;
@@ -10,7 +9,6 @@ import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.RunStatus;
 import dev.rota.coordinator.script.Runs;
 import dev.rota.coordinator.script.Script;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,16 +16,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Finds the runs and the standing scripts that need an operator. Held rollouts are diagnosed separately. */
-public final class RunDoctor {
-    private final StateReader state;
-    private final StandingScripts standing;
-    private final AdvanceChecks checks;
-
-    public RunDoctor(StateReader state, StandingScripts standing, AdvanceChecks checks) {
-        this.state = state;
-        this.standing = standing;
-        this.checks = checks;
-    }
+public record RunDoctor(StateReader state, StandingScripts standing, AdvanceChecks checks) {
 
     /** The findings about the scripts that work on that cluster, or about all if it is empty. */
     public List<Finding> findings(String cluster) {
@@ -42,11 +31,11 @@ public final class RunDoctor {
                     .executing()
                     .filter(CommandRun::outOfReach)
                     .ifPresent(command -> all.add(finding(
-                            run,
-                            DiagnosticCode.COMMAND_UNKNOWN.name(),
-                            "run " + run.id() + " waits for " + command.awaited(),
-                            command.since(),
-                            "rota why " + run.id())));
+                                    run.script(),
+                                    DiagnosticCode.COMMAND_UNKNOWN,
+                                    "run " + run.id() + " waits for " + command.awaited(),
+                                    "rota why " + run.id())
+                            .withSince(command.since())));
         });
         // A run that blocks its script has a finding of its own.
         runs.standing().values().stream()
@@ -56,17 +45,15 @@ public final class RunDoctor {
                 .forEach(s -> standing.obstacle(s)
                         .ifPresent(why -> all.add(finding(
                                 s.script(),
-                                DiagnosticCode.SCRIPT_BLOCKED.name(),
+                                DiagnosticCode.SCRIPT_BLOCKED,
                                 "script " + s.name() + " cannot run: " + why,
-                                Optional.empty(),
                                 "rota why " + s.name()))));
         checks.findings().stream()
                 .filter(found -> wanted.test(found.script()))
                 .forEach(found -> all.add(finding(
                         found.script(),
-                        DiagnosticCode.SCRIPT_WOULD_STOP.name(),
+                        DiagnosticCode.SCRIPT_WOULD_STOP,
                         found.sentence() + " (checked at " + found.checkedAt().truncatedTo(ChronoUnit.SECONDS) + ")",
-                        Optional.empty(),
                         "fix the cause before the window opens; to check again: rota run FILE --check")));
         return all;
     }
@@ -75,13 +62,13 @@ public final class RunDoctor {
         if (r.hasFailedUndo()) {
             return r.commands().in(CommandRun.State.UNDO_FAILED).stream()
                     .map(undo -> finding(
-                            r,
-                            DiagnosticCode.UNDO_FAILED.name(),
-                            "run " + r.id() + " could not undo command "
-                                    + undo.task().command() + ": " + undo.failure(),
-                            undo.since(),
-                            "run the undo again: rota run retry " + r.id()
-                                    + "; if you have undone it manually: rota run confirm " + r.id()))
+                                    r.script(),
+                                    DiagnosticCode.UNDO_FAILED,
+                                    "run " + r.id() + " could not undo command "
+                                            + undo.task().command() + ": " + undo.failure(),
+                                    "run the undo again: rota run retry " + r.id()
+                                            + "; if you have undone it manually: rota run confirm " + r.id())
+                            .withSince(undo.since()))
                     .toList();
         }
         boolean unanswered = r.ended()
@@ -89,12 +76,12 @@ public final class RunDoctor {
                 && state.get().runs().standing().containsKey(r.script().name());
         return unanswered
                 ? List.of(finding(
-                        r,
-                        DiagnosticCode.RUN_FAILED.name(),
-                        "run " + r.id() + " of script " + r.script().name() + " has failed: "
-                                + String.join("; ", r.failures()),
-                        r.status().endedAt().orElseThrow(),
-                        "when you have dealt with it: rota run confirm " + r.id()))
+                                r.script(),
+                                DiagnosticCode.RUN_FAILED,
+                                "run " + r.id() + " of script " + r.script().name() + " has failed: "
+                                        + String.join("; ", r.failures()),
+                                "when you have dealt with it: rota run confirm " + r.id())
+                        .withSince(r.status().endedAt().orElseThrow()))
                 : List.of();
     }
 
@@ -103,35 +90,31 @@ public final class RunDoctor {
                 + r.step().map(Script.Step::name).map(n -> " (" + n + ")").orElse("") + ": ";
         if (r.status() instanceof RunStatus.Stopped s) {
             return Optional.of(finding(
-                    r,
-                    DiagnosticCode.RUN_STOPPED.name(),
-                    at + s.end().said(),
-                    s.end().to(),
-                    r.unknownCommand().isPresent()
-                            ? "find out whether the command has run, then see: rota why " + r.id()
-                            : "fix the cause and run "
-                                    + (r.script().repeats()
-                                            ? "'rota run retry " + r.script().name() + "'"
-                                            : "the script again")
-                                    + ", or abort the run: rota run abort "
-                                    + r.script().name()));
+                            r.script(),
+                            DiagnosticCode.RUN_STOPPED,
+                            at + s.end().said(),
+                            r.unknownCommand().isPresent()
+                                    ? "find out whether the command has run, then see: rota why " + r.id()
+                                    : "fix the cause and run "
+                                            + (r.script().repeats()
+                                                    ? "'rota run retry "
+                                                            + r.script().name() + "'"
+                                                    : "the script again")
+                                            + ", or abort the run: rota run abort "
+                                            + r.script().name())
+                    .withSince(s.end().to()));
         }
         return r.manualTask()
                 .map(m -> finding(
-                        r,
-                        DiagnosticCode.MANUAL_STEP.name(),
-                        at + m.text(),
-                        r.work().orElseThrow().since(),
-                        "when it is done: rota run confirm " + r.script().name()));
+                                r.script(),
+                                DiagnosticCode.MANUAL_STEP,
+                                at + m.text(),
+                                "when it is done: rota run confirm "
+                                        + r.script().name())
+                        .withSince(r.work().orElseThrow().since()));
     }
 
-    private static Finding finding(Run r, String code, String sentence, Instant since, String advice) {
-        return finding(r.script(), code, sentence, Optional.of(since), advice);
-    }
-
-    private static Finding finding(
-            Script script, String code, String sentence, Optional<Instant> since, String advice) {
-        String cluster = script.clusters().size() == 1 ? script.clusters().first() : "";
-        return new Finding("", cluster, "", code, sentence, since, "", false, advice);
+    private static Finding finding(Script script, DiagnosticCode code, String sentence, String advice) {
+        return new Finding(script.clusters().size() == 1 ? script.clusters().first() : "", code, sentence, advice);
     }
 }

@@ -38,26 +38,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Diagnoses a cluster from a fresh survey, with its smoke tests and its probe. {@link Doctor} reports the nodes that are down. */
-public final class ServiceDoctor {
+public record ServiceDoctor(StateReader state, ClusterConfig config, AgentRegistry agents, ClusterObserver observer) {
     /** The time of a survey, and of the probe or the repair before it. */
     private static final Duration WITHOUT_CHECKS = Duration.ofSeconds(45);
 
     private static final int MAX_EXTRA_MINUTES = 10;
 
-    private final StateReader state;
-    private final ClusterConfig config;
-    private final AgentRegistry agents;
-    private final ClusterObserver observer;
-
-    public ServiceDoctor(StateReader state, ClusterConfig config, AgentRegistry agents, ClusterObserver observer) {
-        this.config = config;
-        this.state = state;
-        this.agents = agents;
-        this.observer = observer;
-    }
-
     /** Problems, and warnings that need no repair. */
-    public record Result(List<Doctor.Finding> findings, List<String> warnings) {}
+    public record Result(List<Finding> findings, List<String> warnings) {}
 
     /** Surveys the nodes with the recipe's checks; empty while a rollout is changing them. */
     public Optional<CompletableFuture<ClusterObserver.Report>> survey(Inventory.Cluster cluster, Duration callerWaits) {
@@ -97,7 +85,7 @@ public final class ServiceDoctor {
     private final class Examination {
         private final Inventory.Cluster cluster;
         private final ClusterObserver.Report report;
-        private final List<Doctor.Finding> findings = new ArrayList<>();
+        private final List<Finding> findings = new ArrayList<>();
         private final List<String> warnings = new ArrayList<>();
 
         Examination(Inventory.Cluster cluster, ClusterObserver.Report report) {
@@ -122,9 +110,8 @@ public final class ServiceDoctor {
                     .ifPresent(sentence -> warnings.add(cluster.name() + ": " + sentence));
             HotFix.sentences(report.nodes().values()).forEach(sentence -> warnings.add("a hot fix " + sentence));
             warnings.addAll(new MemberDifferences(report.nodes().values()).warnings());
-            state.get().inOrder().stream()
-                    .filter(r -> r.plan().cluster().equals(cluster.name()))
-                    .reduce((earlier, later) -> later)
+            state.get()
+                    .last(cluster.name())
                     .filter(r -> r.status().ended())
                     .ifPresent(r -> CensusResult.stillMissing(r, report.nodes())
                             .forEach(loss -> warnings.add("since rollout " + r.id() + ": " + loss)));
@@ -266,16 +253,10 @@ public final class ServiceDoctor {
                     .or(() ->
                             alarm.flatMap(a -> new SmokeAlarmText(state.get(), cluster.name(), List.of(a)).suspicion()))
                     .orElse(otherwise);
-            findings.add(new Doctor.Finding(
-                    "",
-                    cluster.name(),
-                    node,
-                    HoldCode.SMOKE_FAILED.name(),
-                    sentence,
-                    alarm.map(SmokeAlarm::since),
-                    alarm.map(SmokeAlarm::change).orElse(""),
-                    false,
-                    advice));
+            findings.add(new Finding(cluster.name(), HoldCode.SMOKE_FAILED, sentence, advice)
+                    .withNode(node)
+                    .withSince(alarm.map(SmokeAlarm::since))
+                    .withRollout(alarm.map(SmokeAlarm::change).orElse("")));
         }
 
         /** A product refuses a deleted account like any other, so Rota cannot tell that from a fault. */
@@ -292,9 +273,9 @@ public final class ServiceDoctor {
         /** Points to the last upgrade, if the node has failed this test since then. */
         private Optional<String> suspicion(NodeObservation o, BaselineProblem failure) {
 
-            return state.get().inOrder().stream()
-                    .filter(r -> r.plan().cluster().equals(cluster.name())
-                            && r.plan().operation() instanceof Operation.Upgrade)
+            return state.get()
+                    .rolloutsOf(cluster.name())
+                    .filter(r -> r.plan().operation() instanceof Operation.Upgrade)
                     .reduce((earlier, later) -> later)
                     .flatMap(upgrade -> new MissedHazards(Optional.empty(), state.get())
                             .doubt(upgrade)
@@ -306,7 +287,7 @@ public final class ServiceDoctor {
         }
 
         private void add(String node, Enum<?> code, String sentence, String advice) {
-            findings.add(new Doctor.Finding(cluster.name(), node, code.name(), sentence, advice));
+            findings.add(new Finding(cluster.name(), code, sentence, advice).withNode(node));
         }
     }
 }

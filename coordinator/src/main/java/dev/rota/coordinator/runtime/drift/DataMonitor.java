@@ -125,9 +125,7 @@ public final class DataMonitor implements ClusterObserver.Recorder {
     }
 
     private List<RolloutState> rollouts(String cluster) {
-        return state.get().inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(cluster))
-                .toList();
+        return state.get().rolloutsOf(cluster).toList();
     }
 
     private static String last(List<RolloutState> rollouts) {

@@ -78,8 +78,7 @@ public final class DriftMonitor {
         if (unknown.isEmpty() || !s.clusterFacts().leftOver(c.name()).isEmpty()) {
             return;
         }
-        Instant since = s.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(c.name()))
+        Instant since = s.rolloutsOf(c.name())
                 .flatMap(r -> r.status().endedAt().stream())
                 .max(Instant::compareTo)
                 .orElse(Instant.MIN);

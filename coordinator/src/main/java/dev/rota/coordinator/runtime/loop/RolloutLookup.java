@@ -16,10 +16,7 @@ public final class RolloutLookup {
         if (exact.isPresent()) {
             return exact.get();
         }
-        Optional<RolloutState> ofCluster = s.active(ref)
-                .or(() -> s.inOrder().stream()
-                        .filter(r -> r.plan().cluster().equals(ref))
-                        .reduce((a, b) -> b));
+        Optional<RolloutState> ofCluster = s.active(ref).or(() -> s.last(ref));
         if (ofCluster.isPresent()) {
             return ofCluster.get();
         }

@@ -242,9 +242,8 @@ public final class PlanCreation {
         Instant now = clock.now();
         Map<String, Version> recorded = new TreeMap<>();
         // A backup records no node, and may be all that a lost host's cluster has had.
-        s.inOrder().stream()
-                .filter(r ->
-                        r.plan().cluster().equals(cluster.name()) && r.plan().operation() instanceof Operation.Backup)
+        s.rolloutsOf(cluster.name())
+                .filter(r -> r.plan().operation() instanceof Operation.Backup)
                 .forEach(r -> r.plan().members().forEach(member -> recorded.put(member.node(), member.version())));
         cluster.nodeNames()
                 .forEach(n -> Optional.ofNullable(s.clusterFacts().recorded().get(n))

@@ -161,6 +161,7 @@ public final class PlanRequirements {
                         kind,
                         RefusalCode.NOT_CHECKED.matches(no.code()) ? State.NOT_CHECKED : State.UNMET,
                         no.code(),
+                        no.obstacle(),
                         no.getMessage() + abort,
                         answers(no.code()));
             }
@@ -294,7 +295,7 @@ public final class PlanRequirements {
                 throw new Refusal(
                         Refusal.Kind.REFUSED,
                         RefusalCode.NOT_CHECKED,
-                        "the agent of node " + node.get() + " does not respond, so plan " + shortId()
+                        "the agent of node " + node.get() + " does not respond, so plan " + plan.shortId()
                                 + " cannot be checked; make sure that rota-agent runs there");
             }
         }
@@ -358,13 +359,13 @@ public final class PlanRequirements {
                     List.of(new Answer(
                             "approve",
                             "approve the plan, as an operator other than " + plan.createdBy(),
-                            "rota plan approve " + shortId()));
+                            "rota plan approve " + plan.shortId()));
                 case REHEARSAL_REQUIRED ->
                     plan.hops().stream()
                                     .anyMatch(hop -> evidence().obstacle(hop).isPresent())
                             ? replan(fullStop())
-                            : List.of(
-                                    new Answer("rehearse", "try the upgrade on a copy", "rota rehearse " + shortId()));
+                            : List.of(new Answer(
+                                    "rehearse", "try the upgrade on a copy", "rota rehearse " + plan.shortId()));
                 case REHEARSAL_RUNNING, REHEARSAL_FAILED ->
                     RehearsalRules.deciding(state.get().registry().rehearsals(), plan).stream()
                             .map(r -> new Answer("rehearsal", "show the rehearsal", "rota rehearse show " + r.id()))
@@ -394,10 +395,6 @@ public final class PlanRequirements {
         private Plan fullStop() {
             return plan.with(
                     plan.options().withMode(Optional.of(Mode.FULL_STOP)).withCanaries(Canaries.NONE));
-        }
-
-        private String shortId() {
-            return plan.id().substring(0, 12);
         }
     }
 

@@ -333,9 +333,7 @@ final class PlanStaleness {
     static Map<String, String> progress(CoordinatorState s, String cluster) {
         return Map.of(
                 "the progress of the last rollout",
-                s.inOrder().stream()
-                        .filter(r -> r.plan().cluster().equals(cluster))
-                        .reduce((earlier, later) -> later)
+                s.last(cluster)
                         .map(r -> r.id() + "/"
                                 + r.history().stream()
                                         .filter(step -> !step.undo())

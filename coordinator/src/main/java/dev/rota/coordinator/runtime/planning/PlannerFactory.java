@@ -312,11 +312,7 @@ public final class PlannerFactory {
         }
 
         private Restoring backups(CoordinatorState now, OperationRequest.Restore restore) {
-            var installed = now.inOrder().stream()
-                    .filter(r -> r.plan().cluster().equals(cluster.name()))
-                    .reduce((a, b) -> b)
-                    .map(RolloutHistory::left)
-                    .orElseGet(TreeMap::new);
+            var installed = now.last(cluster.name()).map(RolloutHistory::left).orElseGet(TreeMap::new);
             return new Restoring(
                     restore.node(),
                     restore.backup(),

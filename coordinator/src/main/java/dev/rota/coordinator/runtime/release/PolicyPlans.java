@@ -170,10 +170,7 @@ public final class PolicyPlans {
                 permitted,
                 s.registry().reviews(),
                 s.calendar(),
-                s.inOrder().stream()
-                        .filter(r -> r.plan().cluster().equals(cluster.name()))
-                        .map(RolloutState::id)
-                        .reduce((older, newer) -> newer),
+                s.rolloutsOf(cluster.name()).map(RolloutState::id).reduce((older, newer) -> newer),
                 // A search stores at most two plans.
                 open.subList(Math.max(0, open.size() - 2), open.size()).stream()
                         .flatMap(plan -> upgrades.admission().of(plan).stream())

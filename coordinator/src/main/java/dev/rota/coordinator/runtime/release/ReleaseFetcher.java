@@ -102,9 +102,10 @@ public final class ReleaseFetcher {
                 .or(() -> Stream.concat(
                                 seen.nodes().values().stream()
                                         .flatMap(n -> n.survey().flatMap(Survey::installed).stream()),
-                                state.get().inOrder().stream()
-                                        .filter(r -> r.plan().cluster().equals(cluster.name())
-                                                && r.plan().product().equals(cluster.recipe()))
+                                state
+                                        .get()
+                                        .rolloutsOf(cluster.name())
+                                        .filter(r -> r.plan().product().equals(cluster.recipe()))
                                         .reduce((a, b) -> b)
                                         .map(r -> r.status() instanceof RolloutStatus.Succeeded
                                                 ? r.plan().to()

@@ -38,28 +38,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** The reads that pages need beyond the operator API. Each needs a viewer and is linearizable. Thread-safe. */
-public final class ConsoleQueries {
-    private final RequestGate gate;
-    private final StateReader state;
-    private final ClusterConfig config;
-    private final Catalogue catalogue;
-    private final AdmissionCheck admission;
-    private final Clock clock;
-
-    public ConsoleQueries(
-            RequestGate gate,
-            StateReader state,
-            ClusterConfig config,
-            Catalogue catalogue,
-            AdmissionCheck admission,
-            Clock clock) {
-        this.gate = gate;
-        this.state = state;
-        this.config = config;
-        this.catalogue = catalogue;
-        this.admission = admission;
-        this.clock = clock;
-    }
+public record ConsoleQueries(
+        RequestGate gate,
+        StateReader state,
+        ClusterConfig config,
+        Catalogue catalogue,
+        AdmissionCheck admission,
+        Clock clock) {
 
     /** A plan or rollout as a row of a list, without its nodes. {@code took} is empty for a plan. */
     public record Summary(

@@ -4,7 +4,7 @@ import dev.rota.contract.protocol.RefusalCode;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.explain.Awaited;
 import dev.rota.coordinator.runtime.doctor.Assessment;
-import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.coordinator.runtime.doctor.Finding;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Problem;
 import dev.rota.wire.operator.v1.Remedy;
@@ -22,7 +22,7 @@ public final class ProblemViews {
     /** The first problem gets the remedies, and the best one as its advice. */
     public static List<Problem> of(Assessment assessment, List<Remedy> remedies) {
         List<Problem> all = new ArrayList<>();
-        for (Doctor.Finding finding : assessment.trouble()) {
+        for (Finding finding : assessment.trouble()) {
             Problem.Builder b = of(finding).toBuilder().setAffectsUsers(assessment.affectsUsers(finding));
             if (all.isEmpty()) {
                 b.addAllRemedies(remedies);
@@ -37,7 +37,7 @@ public final class ProblemViews {
         return all;
     }
 
-    public static Problem of(Doctor.Finding f) {
+    public static Problem of(Finding f) {
         Problem.Builder b = Problem.newBuilder()
                 .setId(f.id())
                 .setCluster(f.cluster())
@@ -56,7 +56,7 @@ public final class ProblemViews {
         return remedies.stream().findFirst().filter(r -> r.getStepsCount() > 0);
     }
 
-    private static String advice(Doctor.Finding finding, Remedy remedy) {
+    private static String advice(Finding finding, Remedy remedy) {
         boolean namesItsCommands = finding.is(RefusalCode.DATA_UNKNOWN)
                 ? remedy.getStepsList().stream().allMatch(RemedyStep::hasAccept)
                 : finding.repairable() && remedy.getStepsList().stream().allMatch(RemedyStep::hasRepair);
@@ -67,13 +67,8 @@ public final class ProblemViews {
         return RemedyText.sentence(remedy) + (hasAlternative ? ". Otherwise: " + finding.advice() : "");
     }
 
-    /** Lets the explanation of an idle cluster, or of its node, say what needs an operator. One that waits for an agent or a product keeps that. */
-    public static Explanation explained(Explanation why, List<Problem> problems) {
-        List<Problem> own = problems.stream()
-                .filter(p -> why.getNode().isEmpty()
-                        || p.getNode().equals(why.getNode())
-                        || (p.getNode().isEmpty() && !p.getUpkeep()))
-                .toList();
+    /** Adds the subject's own problems. The first becomes the cause, unless the explanation has one. */
+    public static Explanation explained(Explanation why, List<Problem> own) {
         Explanation.Builder b = why.toBuilder().clearEvidence();
         boolean namesCause = !own.isEmpty() && why.getCode().isEmpty();
         if (namesCause) {
@@ -83,6 +78,9 @@ public final class ProblemViews {
                     .clearOutcome()
                     .setCause(first.getSentence())
                     .setWaitingFor(Awaited.operator(first.getSentence()).sentence());
+            if (first.hasSince()) {
+                b.setSince(first.getSince());
+            }
             b.addAnswersBuilder()
                     .setName("doctor")
                     .setEffect("list the problems, each with its advice")

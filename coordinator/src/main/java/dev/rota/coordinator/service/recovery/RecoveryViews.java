@@ -9,7 +9,6 @@ import dev.rota.coordinator.runtime.advice.model.Remedy;
 import dev.rota.coordinator.runtime.advice.model.Rollbacks;
 import dev.rota.coordinator.runtime.request.CommandLines;
 import dev.rota.wire.operator.v1.Recovery;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Converts advice to the messages of the operator API. */
@@ -23,7 +22,7 @@ public final class RecoveryViews {
                 .setActiveRollout(advice.activeRollout().orElse(""))
                 .addAllProblems(advice.problems())
                 .addAllWarnings(advice.warnings())
-                .setService(label(advice.impact().service()))
+                .setService(advice.impact().service().label())
                 .setImpact(advice.impact().sentence())
                 .addAllFailingNodes(advice.impact().failingNodes())
                 .setRolledBack(rollbacks.complete());
@@ -60,11 +59,14 @@ public final class RecoveryViews {
         var b = dev.rota.wire.operator.v1.Remedy.newBuilder()
                 .setName(remedy.name())
                 .setTitle(remedy.title())
-                .setKind(label(remedy.direction()))
+                .setKind(remedy.direction().label())
                 .setEffect(remedy.effect())
                 .setKeeps(remedy.data().keeps())
                 .setLoses(remedy.data().loses())
-                .setDowntime(remedy.downtime() == Downtime.UNKNOWN ? "" : label(remedy.downtime()))
+                .setDowntime(
+                        remedy.downtime() == Downtime.UNKNOWN
+                                ? ""
+                                : remedy.downtime().label())
                 .setDoubt(remedy.doubt())
                 .addAllSteps(remedy.steps())
                 .setPartial(remedy.partial())
@@ -89,9 +91,5 @@ public final class RecoveryViews {
                 .map(last -> last.rollout().id());
         return b.setCommand(
                 undoesChange.orElseGet(() -> CommandLines.remedy(advice.cluster(), b.build(), bestRollback, upgrade)));
-    }
-
-    private static String label(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

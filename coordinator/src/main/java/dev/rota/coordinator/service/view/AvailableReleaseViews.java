@@ -11,11 +11,10 @@ import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.ledger.Withdrawals;
 import dev.rota.coordinator.port.Clock;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
-import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.coordinator.runtime.doctor.Finding;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
 import dev.rota.coordinator.runtime.planning.PolicyConditions;
-import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.ClusterReleases;
 import dev.rota.wire.operator.v1.Explanation;
 import java.util.ArrayList;
@@ -91,53 +90,46 @@ public final class AvailableReleaseViews {
                 .orElse("");
     }
 
-    /** One sentence for each withdrawn release that a node of the cluster runs. */
-    List<String> withdrawn(Inventory.Cluster cluster) {
+    /** The withdrawn releases that nodes of the cluster run. */
+    List<Finding> withdrawn(Inventory.Cluster cluster) {
+        String advice = "upgrade to another release, or roll back; 'rota releases list " + cluster.recipe()
+                + "' shows the catalogue";
         return Withdrawals.of(state.get(), cluster.recipe()).stream()
                 .filter(r -> conditions.versions(cluster).containsValue(r.version()))
-                .flatMap(r -> r
-                        .withdrawn()
-                        .map(w -> cluster.name() + " runs " + r.version() + ", which was withdrawn by " + w.by() + ": "
-                                + w.reason())
-                        .stream())
+                .flatMap(
+                        r -> r
+                                .withdrawn()
+                                .map(w -> r.version() + ", which was withdrawn by " + w.by() + ": " + w.reason())
+                                .stream())
+                .map(release -> new Finding(
+                        cluster.name(), RefusalCode.RELEASE_WITHDRAWN, cluster.name() + " runs " + release, advice))
                 .toList();
     }
 
     /** The withdrawn releases that run, the policies that need an operator, and the scheduled checks that have failed. Without a name: the policies of unknown clusters. */
-    public List<Doctor.Finding> findings(String name) {
-        List<Doctor.Finding> problems = new ArrayList<>();
-        config.inventory()
-                .cluster(name)
-                .ifPresent(c -> withdrawn(c)
-                        .forEach(sentence -> problems.add(new Doctor.Finding(
-                                name,
-                                "",
-                                RefusalCode.RELEASE_WITHDRAWN.name(),
-                                sentence,
-                                "upgrade to another release, or roll back; 'rota releases list " + c.recipe()
-                                        + "' shows the catalogue"))));
+    public List<Finding> findings(String name) {
+        List<Finding> problems = new ArrayList<>();
+        config.inventory().cluster(name).map(this::withdrawn).ifPresent(problems::addAll);
         for (ClusterReleases r : all()) {
             Optional<Inventory.Cluster> cluster = config.inventory().cluster(r.getCluster());
             boolean sourceFails = r.hasCheckedAt()
                     && !r.getProblem().isEmpty()
                     && cluster.flatMap(config.releases()::interval).isPresent();
             if (cluster.isEmpty() && name.isEmpty()) {
-                problems.add(new Doctor.Finding(
+                problems.add(new Finding(
                         r.getCluster(),
-                        "",
-                        DiagnosticCode.CONFIGURATION.name(),
+                        DiagnosticCode.CONFIGURATION,
                         "a release policy names the unknown cluster " + r.getCluster(),
                         "correct 'policies' in the configuration, and reload it"));
             } else if (r.getCluster().equals(name) && sourceFails) {
-                problems.add(new Doctor.Finding(
+                problems.add(new Finding(
                         name,
-                        "",
-                        DiagnosticCode.SOURCE_FAILED.name(),
+                        DiagnosticCode.SOURCE_FAILED,
                         "the available releases are unknown: " + r.getProblem(),
                         "rota releases check " + name));
             } else if (r.getCluster().equals(name) && !r.getPolicyCode().isEmpty()) {
-                problems.add(new Doctor.Finding(
-                        name, "", r.getPolicyCode(), "the release policy needs an operator: " + r.getPolicy(), ""));
+                problems.add(new Finding(
+                        name, r.getPolicyCode(), "the release policy needs an operator: " + r.getPolicy(), ""));
             }
         }
         return problems;
@@ -153,10 +145,8 @@ public final class AvailableReleaseViews {
         }
         if (!r.getProblem().isEmpty()) {
             b.addEvidence("the available releases are unknown: " + r.getProblem());
-            b.addAnswers(Answer.newBuilder()
-                    .setName("check")
-                    .setEffect("check the source again")
-                    .setCommand("rota releases check " + cluster.name()));
+            b.addAnswers(ExplanationViews.answer(
+                    "check", "check the source again", "rota releases check " + cluster.name()));
         } else if (r.getAvailableCount() > 0) {
             b.addEvidence("available releases: " + NameLists.text(Lists.reverse(r.getAvailableList())));
         }

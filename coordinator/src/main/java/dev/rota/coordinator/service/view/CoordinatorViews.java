@@ -7,15 +7,7 @@ import dev.rota.wire.operator.v1.CoordinatorList;
 import java.util.List;
 
 /** Builds responses that describe the coordinators. */
-public final class CoordinatorViews {
-
-    private final CoordinatorMembers members;
-    private final Journal journal;
-
-    public CoordinatorViews(CoordinatorMembers members, Journal journal) {
-        this.members = members;
-        this.journal = journal;
-    }
+public record CoordinatorViews(CoordinatorMembers members, Journal journal) {
 
     /** {@code confirmed} is whether a majority has confirmed that the state is current. */
     public CoordinatorList list(boolean confirmed) {

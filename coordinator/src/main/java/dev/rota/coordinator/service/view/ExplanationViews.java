@@ -13,7 +13,6 @@ import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.calendar.Forecasts;
-import dev.rota.coordinator.runtime.drift.ModuleMonitor;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.loop.StateReader;
@@ -25,49 +24,26 @@ import dev.rota.coordinator.script.StandingScript;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Node;
+import dev.rota.wire.operator.v1.Problem;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Builds {@code rota why} responses for a node, cluster, rollout or plan in any state. */
-public final class ExplanationViews {
-
-    private final StateReader state;
-    private final ClusterConfig config;
-    private final AgentRegistry agents;
-    private final ModuleMonitor moduleWatch;
-    private final AdmissionCheck admission;
-    private final StatusViews views;
-    private final LiveRolloutViews rollouts;
-    private final RunViews runs;
-    private final StandingScriptViews standing;
-    private final Forecasts forecasts;
-
-    public ExplanationViews(
-            StateReader state,
-            ClusterConfig config,
-            AgentRegistry agents,
-            ModuleMonitor moduleWatch,
-            AdmissionCheck admission,
-            StatusViews views,
-            LiveRolloutViews rollouts,
-            RunViews runs,
-            StandingScriptViews standing,
-            Forecasts forecasts) {
-        this.state = state;
-        this.config = config;
-        this.agents = agents;
-        this.moduleWatch = moduleWatch;
-        this.admission = admission;
-        this.views = views;
-        this.rollouts = rollouts;
-        this.runs = runs;
-        this.standing = standing;
-        this.forecasts = forecasts;
-    }
+public record ExplanationViews(
+        StateReader state,
+        ClusterConfig config,
+        AgentRegistry agents,
+        AdmissionCheck admission,
+        StatusViews views,
+        LiveRolloutViews rollouts,
+        RunViews runs,
+        StandingScriptViews standing,
+        Forecasts forecasts) {
 
     /** Explains whatever has that name or id: a node, a cluster, a rollout, the run of a script, or else a plan. */
     public Explanation of(String subject) throws Refusal {
@@ -99,34 +75,31 @@ public final class ExplanationViews {
     /**
      * Where the problems and remedies of an explanation come from.
      *
-     * @param cluster empty unless a cluster, its node or its newest rollout is explained
-     * @param idle a cluster or its node is explained, and no rollout is active there
+     * @param cluster empty unless a cluster, its node or its rollout is explained
+     * @param own the problems that explain the subject; none while the cluster's rollout explains it
+     * @param current a rollout is explained that is active, or the cluster's newest
      */
-    public record Subject(String cluster, boolean idle) {}
+    public record Subject(String cluster, Predicate<Problem> own, boolean current) {}
 
     public Subject subject(Explanation why) {
         String name = why.getSubject();
-        Optional<String> named = config.inventory()
-                .clusterOf(name)
-                .or(() -> config.inventory().cluster(name))
-                .map(Inventory.Cluster::name);
-        Optional<String> ofNewest = state.get()
-                .rollout(name)
-                .map(r -> r.plan().cluster())
-                .filter(cluster -> state.get().inOrder().stream()
-                                        .dropWhile(r -> !r.id().equals(name))
-                                        .filter(r -> r.plan().cluster().equals(cluster))
-                                        .count()
-                                == 1
-                        || state.get()
-                                .active(cluster)
-                                .filter(r -> r.id().equals(name))
-                                .isPresent());
-        return new Subject(
-                ofNewest.or(() -> named)
-                        .filter(any -> !RefusalCode.JOURNAL.matches(why.getCode()))
-                        .orElse(""),
-                named.filter(cluster -> state.get().active(cluster).isEmpty()).isPresent());
+        Optional<RolloutState> rollout = state.get().rollout(name);
+        String cluster = rollout.map(r -> r.plan().cluster())
+                .or(() -> config.inventory().clusterOf(name).map(Inventory.Cluster::name))
+                .or(() -> config.inventory().cluster(name).map(Inventory.Cluster::name))
+                .filter(any -> !RefusalCode.JOURNAL.matches(why.getCode()))
+                .orElse("");
+        if (rollout.isPresent()) {
+            boolean ended = rollout.get().status().ended();
+            boolean newest =
+                    state.get().last(cluster).filter(r -> r.id().equals(name)).isPresent();
+            return new Subject(cluster, p -> ended && p.getRollout().equals(name), newest || !ended);
+        }
+        boolean idle = state.get().active(cluster).isEmpty();
+        Predicate<Problem> concerned = p -> why.getNode().isEmpty()
+                || p.getNode().equals(name)
+                || (p.getNode().isEmpty() && !p.getUpkeep());
+        return new Subject(cluster, concerned.and(any -> idle), !idle);
     }
 
     private Explanation rollout(RolloutState s) {
@@ -142,7 +115,7 @@ public final class ExplanationViews {
                     .forEach(answer -> answers.putIfAbsent(answer.getCommand(), answer));
             b.clearAnswers().addAllAnswers(answers.values());
         }
-        return s.status().ended() ? left(s, b.build()) : b.build();
+        return b.build();
     }
 
     /** The forecast end of the remaining work, or why it will never end. */
@@ -152,14 +125,6 @@ public final class ExplanationViews {
                         .reduce((first, last) -> last)
                         .map(last -> "with the current calendar, the remaining work would end by " + last.to())
                 : Optional.of("[" + RefusalCode.NEVER_FITS.name() + "] " + forecast.alarm());
-    }
-
-    /** Adds the module problems that a reload has left, if its cluster still exists. */
-    private Explanation left(RolloutState s, Explanation why) {
-        return config.inventory()
-                .cluster(s.plan().cluster())
-                .map(c -> new ModuleWarnings(state, moduleWatch, c).explain(s.id(), why))
-                .orElse(why);
     }
 
     private Explanation planned(String subject, Refusal noRollout) throws Refusal {
@@ -192,9 +157,7 @@ public final class ExplanationViews {
         } else {
             b.setState(out.size() == nodes.size() ? "not serving" : "degraded");
         }
-        out.stream()
-                .limit(1)
-                .forEach(n -> b.addAnswers(answer("why", "show what that node needs", "rota why " + n.getName())));
+
         standstill(b);
         HostExclusion.conflict(state.get(), config.inventory(), c.name(), c.nodeNames())
                 .ifPresent(why -> b.addEvidence("no rollout can start: " + why));
@@ -202,50 +165,44 @@ public final class ExplanationViews {
                 .ifPresent(r -> b.addEvidence(
                         "the upgrade " + r.id() + " is not finalized; see 'rota rollouts show " + r.id() + "'"));
         views.releases().explain(c, b);
-        lastRollout(c, b);
+        state.get().last(c.name()).ifPresent(r -> lastRollout(r, b));
         newestPlan(c, b);
         return b.build();
     }
 
-    private void lastRollout(Inventory.Cluster c, Explanation.Builder b) {
-        state.get().inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(c.name()))
-                .reduce((first, second) -> second)
-                .ifPresent(r -> {
-                    WaitExplanation why = rollouts.why(r);
-                    b.addEvidence("the last rollout " + r.id() + " to "
-                            + r.plan().to() + ": " + r.status().label()
-                            + "; it waits for " + why.waitingFor());
-                    b.addAllEvidence(why.evidence());
-                    b.addAnswers(answer("why", "show details of the last rollout", "rota why " + r.id()));
-                });
+    private void lastRollout(RolloutState r, Explanation.Builder b) {
+        WaitExplanation why = rollouts.why(r);
+        b.addEvidence("the last rollout " + r.id() + " to " + r.plan().to() + ": " + why.state() + "; it waits for "
+                + why.waitingFor());
+        b.addAllEvidence(why.evidence())
+                .addAnswers(answer("why", "show details of the last rollout", "rota why " + r.id()));
     }
 
     private void newestPlan(Inventory.Cluster c, Explanation.Builder b) {
         state.get().plans().values().stream()
-                .filter(p -> p.cluster().equals(c.name()) && !applied(p))
+                .filter(p -> p.cluster().equals(c.name()) && applied(p).isEmpty())
                 .max(Comparator.comparing(Plan::createdAt))
-                .filter(p -> state.get().inOrder().stream()
-                        .filter(r -> r.plan().cluster().equals(c.name()))
-                        .noneMatch(r -> r.startedAt().isAfter(p.createdAt())))
+                .filter(p -> state.get()
+                        .last(c.name())
+                        .filter(r -> r.startedAt().isAfter(p.createdAt()))
+                        .isEmpty())
                 .ifPresent(p -> {
-                    b.addEvidence("plan " + shortId(p) + " to " + p.to() + " has not been applied");
-                    b.addAnswers(answer("why", "check whether the plan can start", "rota why " + shortId(p)));
+                    b.addEvidence("plan " + p.shortId() + " to " + p.to() + " has not been applied");
+                    b.addAnswers(answer("why", "check whether the plan can start", "rota why " + p.shortId()));
                 });
     }
 
-    private boolean applied(Plan plan) {
+    private Optional<RolloutState> applied(Plan plan) {
         return state.get().rollouts().values().stream()
-                .anyMatch(r -> r.plan().id().equals(plan.id()));
+                .filter(r -> r.plan().id().equals(plan.id()))
+                .findFirst();
     }
 
     /** Explains what would keep a plan from starting now, based on the latest observations. */
     private Explanation plan(Plan p) {
         Explanation.Builder b =
                 Explanation.newBuilder().setSubject(p.id()).setSince(TimeCodec.timestamp(p.createdAt()));
-        Optional<RolloutState> run = state.get().rollouts().values().stream()
-                .filter(r -> r.plan().id().equals(p.id()))
-                .findFirst();
+        Optional<RolloutState> run = applied(p);
         if (run.isPresent()) {
             String id = run.get().id();
             return b.setState("applied")
@@ -264,10 +221,9 @@ public final class ExplanationViews {
             ends(forecasts.of(p)).filter(e -> p.options().binding().isPresent()).ifPresent(b::addEvidence);
             return b.setState("planned")
                     .mergeFrom(RolloutViews.waitingFor(Awaited.operator("the plan is ready to apply")))
-                    .addAnswers(answer("apply", "start the rollout", "rota apply " + shortId(p) + " --wait"))
+                    .addAnswers(answer("apply", "start the rollout", "rota apply " + p.shortId() + " --wait"))
                     .build();
         }
-        found.forEach(r -> b.addEvidence("[" + AdmissionCheck.refusalCode(r) + "] " + r.sentence()));
         return b.setState("planned")
                 .setCode(AdmissionCheck.refusalCode(found.get(0)))
                 .mergeFrom(RolloutViews.waitingFor(Awaited.operator("the plan cannot start now")))
@@ -296,10 +252,6 @@ public final class ExplanationViews {
             b.addEvidence(s.by() + " paused all rollouts: " + s.reason());
             b.addAnswers(answer("release", "resume all rollouts", "rota hold --release"));
         });
-    }
-
-    private static String shortId(Plan plan) {
-        return plan.id().substring(0, 12);
     }
 
     static Answer answer(String name, String effect, String command) {

@@ -1,8 +1,6 @@
 package dev.rota.coordinator.service.view;
 
-import dev.rota.contract.protocol.StepCode;
 import dev.rota.coordinator.explain.LiveCauses;
-import dev.rota.coordinator.explain.RecipeStatus;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.ledger.Finalization;
@@ -14,7 +12,6 @@ import dev.rota.coordinator.runtime.agents.ClusterRecipes;
 import dev.rota.coordinator.runtime.doctor.RolloutExplainer;
 import dev.rota.coordinator.runtime.loop.ClusterConfig;
 import dev.rota.coordinator.runtime.loop.StateReader;
-import dev.rota.coordinator.runtime.planning.RecipeAdoption;
 import dev.rota.coordinator.runtime.request.Steps;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.LongWait;
@@ -26,37 +23,16 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Describes a rollout together with what lies outside it: the agents' recipes and the cluster's later rollouts. Thread-safe. */
-public final class LiveRolloutViews {
-    private final StateReader state;
-    private final ClusterConfig config;
-    private final AgentRegistry agents;
-    private final RecipeAdoption recipes;
-    private final ClusterRecipes revisions;
-    private final RolloutExplainer explainer;
-    private final Function<RolloutState, LiveCauses> causes;
-    private final BiFunction<RolloutState, RolloutHistory.Outlook, RolloutHistory.Outlook> planner;
-    private final Clock clock;
+public record LiveRolloutViews(
+        StateReader state,
+        ClusterConfig config,
+        AgentRegistry agents,
 
-    public LiveRolloutViews(
-            StateReader state,
-            ClusterConfig config,
-            AgentRegistry agents,
-            RecipeAdoption recipes,
-            ClusterRecipes revisions,
-            RolloutExplainer explainer,
-            Function<RolloutState, LiveCauses> causes,
-            BiFunction<RolloutState, RolloutHistory.Outlook, RolloutHistory.Outlook> planner,
-            Clock clock) {
-        this.planner = planner;
-        this.causes = causes;
-        this.explainer = explainer;
-        this.state = state;
-        this.config = config;
-        this.agents = agents;
-        this.recipes = recipes;
-        this.revisions = revisions;
-        this.clock = clock;
-    }
+        ClusterRecipes revisions,
+        RolloutExplainer explainer,
+        Function<RolloutState, LiveCauses> causes,
+        BiFunction<RolloutState, RolloutHistory.Outlook, RolloutHistory.Outlook> planner,
+        Clock clock) {
 
     /** The rollout, with only those answers to a hold that can work now. */
     public Rollout rollout(RolloutState stored) {
@@ -65,7 +41,7 @@ public final class LiveRolloutViews {
         RolloutHistory.Outlook outlook =
                 planner.apply(s, RolloutHistory.outlook(state.get(), s, revisions.hazards(s.plan(), state.get())));
         LiveCauses live = causes(s);
-        Rollout.Builder b = RolloutViews.rollout(s, clock.now(), agents).toBuilder()
+        Rollout.Builder b = RolloutViews.rollout(s, clock.now(), agents, () -> why(s)).toBuilder()
                 .setServiceDown(live.serviceDown())
                 .addAllLongWaits(longWaits(live))
                 .setReversibility(outlook.reversibility().label())
@@ -78,14 +54,6 @@ public final class LiveRolloutViews {
         if (s.status() instanceof RolloutStatus.Succeeded && b.getRemainingCount() > 0) {
             b.setCompletion(Steps.completion(
                     s, b.getRemainingList(), config.defaults(s.plan().cluster())));
-        }
-        if (b.hasHold() && (!recipes.status(s).available() || s.rollbackBan().isPresent())) {
-            WaitExplanation why = why(s);
-            b.getHoldBuilder()
-                    .clearEvidence()
-                    .addAllEvidence(why.evidence())
-                    .clearAnswers()
-                    .addAllAnswers(RolloutViews.answers(why.answers()));
         }
         return b.build();
     }
@@ -149,21 +117,5 @@ public final class LiveRolloutViews {
 
     private static List<String> faulty(RolloutState s) {
         return s.status() instanceof RolloutStatus.Held held ? held.faulty() : List.of();
-    }
-
-    /** The alarm for a rollout whose recipe the agents no longer have. */
-    Optional<Alarm> recipeAlarm(RolloutState s) {
-        RecipeStatus status = recipes.status(s);
-        if (status.available()) {
-            return Optional.empty();
-        }
-        String next = WaitExplanation.answers(s, status).stream()
-                .filter(answer -> answer.name().equals("adopt-recipe"))
-                .map(answer -> answer.effect() + ": " + answer.command())
-                .findFirst()
-                .orElse("see: rota why " + s.id());
-        return Optional.of(new Alarm(
-                StepCode.RECIPE_MISMATCH.name(),
-                "recipe " + s.plan().product() + " has changed since planning; " + next));
     }
 }

@@ -132,24 +132,6 @@ public final class MonitoringViews {
                 .build();
     }
 
-    /** The alarms from a rollout's external monitoring. */
-    static List<Alarm> alarms(RolloutState s) {
-        List<Alarm> alarms = new ArrayList<>();
-        BlockedNode.of(s)
-                .ifPresent(b -> alarms.add(new Alarm(
-                        BlockedNode.CODE,
-                        b.node() + " has been blocked since " + b.since()
-                                + "; the rollout will be held at " + b.until() + " unless this clears: "
-                                + String.join("; ", b.said()))));
-        ProbeLog log = s.monitoring().probe();
-        if (log.down()) {
-            alarms.add(new Alarm(
-                    BaselineProblem.PROBE_FAILS,
-                    "the outside probe failed at " + log.watchedUntil() + ": " + log.said()));
-        }
-        return alarms;
-    }
-
     /** The limits of a plan's external monitoring. */
     static List<Limit> limits(Plan plan, Optional<Recipe> recipe) {
         MonitoringPolicy o = plan.monitoringPolicy();

@@ -11,7 +11,6 @@ import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.explain.Stall;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.history.ConfigurationHistory;
-import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.history.RolloutNotices;
 import dev.rota.coordinator.history.TimeBreakdown;
 import dev.rota.coordinator.ledger.MixedVersions;
@@ -28,7 +27,6 @@ import dev.rota.coordinator.rollout.turn.CensusResult;
 import dev.rota.coordinator.rollout.turn.TurnGates;
 import dev.rota.coordinator.runtime.agents.AgentRegistry;
 import dev.rota.coordinator.runtime.agents.ReplacedDataReports;
-import dev.rota.coordinator.runtime.dispatch.RestoreCheck;
 import dev.rota.internal.ReplacedFacts;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
@@ -46,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Builds the responses that describe rollouts. */
@@ -53,7 +52,7 @@ public final class RolloutViews {
     private RolloutViews() {}
 
     /** The rollout, with what its agents report now. */
-    public static Rollout rollout(RolloutState s, Instant now, AgentRegistry agents) {
+    static Rollout rollout(RolloutState s, Instant now, AgentRegistry agents, Supplier<WaitExplanation> why) {
         Plan p = s.plan();
         TimeBreakdown time = TimeBreakdown.of(s, now);
         Rollout.Builder b = Rollout.newBuilder()
@@ -84,9 +83,7 @@ public final class RolloutViews {
                 .addAllSkipped(RolloutDescriptions.skips(s))
                 .setCensus(CensusResult.summary(s))
                 .addAllNotices(RolloutNotices.of(s))
-                .addAllAcceptedDifferences(CensusResult.accepted(s).values())
-                .setReversibility(RolloutHistory.fromHere(s).label())
-                .setGoingBack(RolloutHistory.sentence(s));
+                .addAllAcceptedDifferences(CensusResult.accepted(s).values());
         ConfigurationHistory.outcomes(s)
                 .forEach(o -> b.addConfigurationBuilder()
                         .setNode(o.node())
@@ -102,54 +99,11 @@ public final class RolloutViews {
                 .ifPresent(m -> b.setMixedSince(TimeCodec.timestamp(m.since()))
                         .setMixedLimitMs((int) m.limit().toMillis())
                         .setMixedTooLong(m.tooLong(now)));
-        if (s.status() instanceof RolloutStatus.Held h) {
-            b.setHold(Hold.newBuilder()
-                    .setCode(h.code())
-                    .setNode(h.node())
-                    .setPhase(h.phase().label())
-                    .setSentence(h.sentence())
-                    .addAllEvidence(h.evidence())
-                    .addAllFaulty(h.faulty())
-                    .setSince(TimeCodec.timestamp(h.since()))
-                    .addAllAnswers(answers(WaitExplanation.answers(s))));
-        }
-        if (s.status() instanceof RolloutStatus.Unconfirmed u) {
-            b.setHold(Hold.newBuilder()
-                    .setCode(DiagnosticCode.MANUAL_STEP.name())
-                    .setSentence(WaitExplanation.manual(u))
-                    .addAllSteps(u.open())
-                    .addAllTask(task(s))
-                    .addAllEvidence(WaitExplanation.toDo(s))
-                    .setSince(TimeCodec.timestamp(u.since()))
-                    .addAllAnswers(answers(WaitExplanation.answers(s))));
-        }
+        hold(s, why).ifPresent(b::setHold);
         b.setPauseRequested(
                 b.hasHold() && s.status().asked().filter(st -> !st.abort()).isPresent());
         MonitoringViews.report(s, now).ifPresent(b::setProbe);
         b.addAllAlreadyBroken(MonitoringViews.wire(s.monitoring().known()));
-        CanaryPause.of(s)
-                .ifPresent(pause -> b.setHold(Hold.newBuilder()
-                        .setCode(DiagnosticCode.PAUSED_AFTER_CANARY.name())
-                        .setSentence(pause.sentence())
-                        .addAllEvidence(pause.evidence(s))
-                        .setSince(TimeCodec.timestamp(pause.since()))
-                        .addAllAnswers(answers(WaitExplanation.answers(s)))));
-        if (s.status() instanceof RolloutStatus.Paused paused && WaitExplanation.isPrepared(s)) {
-            b.setHold(Hold.newBuilder()
-                    .setCode(DiagnosticCode.RESTORE_PREPARED.name())
-                    .setSentence(WaitExplanation.PREPARED)
-                    .setSince(TimeCodec.timestamp(paused.at()))
-                    .addAllAnswers(answers(WaitExplanation.answers(s))));
-        }
-        if (b.hasHold() && RestoreCheck.conflict(s, agents::node).isPresent()) {
-            WaitExplanation why = RestoreCheck.explain(
-                    WaitExplanation.explain(s, n -> agents.node(n).connected(), now), s, agents::node);
-            b.getHoldBuilder()
-                    .clearEvidence()
-                    .addAllEvidence(why.evidence())
-                    .clearAnswers()
-                    .addAllAnswers(answers(why.answers()));
-        }
         rollback(s).ifPresent(b::setRollback);
         s.amendments()
                 .forEach(a -> b.addAmendmentsBuilder()
@@ -176,6 +130,30 @@ public final class RolloutViews {
         addReplaced(b, s);
         ScheduleViews.add(b, s);
         return b.build();
+    }
+
+    /** Empty unless it has stopped by itself, and waits for an answer. */
+    private static Optional<Hold> hold(RolloutState s, Supplier<WaitExplanation> explanation) {
+        Hold.Builder b = Hold.newBuilder();
+        if (s.status() instanceof RolloutStatus.Held h) {
+            b.addAllFaulty(h.faulty());
+        } else if (s.status() instanceof RolloutStatus.Unconfirmed u) {
+            b.addAllSteps(u.open()).addAllTask(task(s));
+        } else if (CanaryPause.of(s).isEmpty() && !WaitExplanation.isPrepared(s)) {
+            return Optional.empty();
+        }
+        WaitExplanation why = explanation.get();
+        why.since().ifPresent(t -> b.setSince(TimeCodec.timestamp(t)));
+        why.node().ifPresent(b::setNode);
+        why.phase().ifPresent(phase -> b.setPhase(phase.label()));
+        return Optional.of(b.setCode(why.code())
+                .setSentence(
+                        s.status() instanceof RolloutStatus.Unconfirmed u
+                                ? WaitExplanation.manual(u)
+                                : why.awaited().text())
+                .addAllEvidence(why.evidence())
+                .addAllAnswers(answers(why.answers()))
+                .build());
     }
 
     private static dev.rota.wire.operator.v1.Stall stalled(Stall stall, String cause) {

@@ -41,28 +41,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Builds the responses that describe script runs. */
-public final class RunViews {
+public record RunViews(
+        StateReader state, ClusterConfig config, AgentRegistry agents, LiveRolloutViews rollouts, Clock clock) {
     /** The rollout states that a run shows as its own. */
     private static final Set<String> STATES_OF_ROLLOUTS = Set.of("paused", "pausing");
 
     /** The codes with which a run stops before its step. */
     private static final Set<String> NOT_STARTED =
             Set.of(DiagnosticCode.UNDO_FAILED.name(), DiagnosticCode.SCRIPT_BLOCKED.name());
-
-    private final StateReader state;
-    private final AgentRegistry agents;
-    private final LiveRolloutViews rollouts;
-    private final WorkQueue queue;
-    private final Clock clock;
-
-    public RunViews(
-            StateReader state, ClusterConfig config, AgentRegistry agents, LiveRolloutViews rollouts, Clock clock) {
-        this.state = state;
-        this.agents = agents;
-        this.rollouts = rollouts;
-        this.queue = new WorkQueue(config);
-        this.clock = clock;
-    }
 
     public dev.rota.wire.operator.v1.Run run(Run r) {
         Optional<Rollout> rollout = rollout(r);
@@ -397,7 +383,7 @@ public final class RunViews {
     private Optional<Barred> barred(Run r, Optional<Rollout> rollout) {
         Calendar calendar = state.get().calendar();
         if (r.status() instanceof RunStatus.Waiting w) {
-            return barred(queue.admission(state.get(), r, clock.now()), w.since());
+            return barred(new WorkQueue(config).admission(state.get(), r, clock.now()), w.since());
         } else if (r.begins()
                 && !r.cleansUp()
                 && r.manualTask().isEmpty()

@@ -12,14 +12,7 @@ import dev.rota.wire.operator.v1.Explanation;
 import java.util.Optional;
 
 /** Builds the responses that describe standing scripts. */
-public final class StandingScriptViews {
-    private final StandingScripts scripts;
-    private final AdvanceChecks checks;
-
-    public StandingScriptViews(StandingScripts scripts, AdvanceChecks checks) {
-        this.scripts = scripts;
-        this.checks = checks;
-    }
+public record StandingScriptViews(StandingScripts scripts, AdvanceChecks checks) {
 
     public dev.rota.wire.operator.v1.StandingScript of(StandingScript standing) {
         var b = dev.rota.wire.operator.v1.StandingScript.newBuilder()

@@ -27,15 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Builds previews of upcoming openings and the work scheduled in them. */
-public final class WindowPreviews {
-
-    private final StateReader state;
-    private final Forecasts forecasts;
-
-    public WindowPreviews(StateReader state, Forecasts forecasts) {
-        this.state = state;
-        this.forecasts = forecasts;
-    }
+public record WindowPreviews(StateReader state, Forecasts forecasts) {
 
     private record Planned(RolloutState rollout, Forecast forecast) {}
 

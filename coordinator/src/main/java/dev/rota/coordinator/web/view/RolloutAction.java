@@ -1,6 +1,7 @@
 package dev.rota.coordinator.web.view;
 
 import dev.rota.contract.text.Digest;
+import dev.rota.contract.text.Labelled;
 import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
@@ -9,14 +10,12 @@ import dev.rota.wire.operator.v1.Remedy;
 import dev.rota.wire.operator.v1.RemedyStep;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
-/** The answers to a rollout that have a button. The coordinator's explanation decides which of them are offered. */
-public enum RolloutAction {
+/** The answers to a rollout that have a button. The coordinator's explanation decides which of them are offered, by their labels. */
+public enum RolloutAction implements Labelled {
     PAUSE("Pause", Action.Kind.DIRECT),
     RESUME("Resume", Action.Kind.DIRECT),
     RETRY("Retry", Action.Kind.DIRECT),
@@ -32,21 +31,16 @@ public enum RolloutAction {
     DISMISS_EVIDENCE("Dismiss evidence", Action.Kind.CONFIRMED),
     FINALIZE("Finalize", Action.Kind.CONFIRMED);
 
-    private final String label;
+    private final String title;
     private final Action.Kind kind;
 
-    RolloutAction(String label, Action.Kind kind) {
-        this.label = label;
+    RolloutAction(String title, Action.Kind kind) {
+        this.title = title;
         this.kind = kind;
     }
 
-    /** Its name among the answers of {@code rota why}, and in its path. */
-    public String answerName() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
     public String href(Rollout rollout) {
-        return Links.rollout(rollout.getId()) + "/" + answerName();
+        return Links.rollout(rollout.getId()) + "/" + label();
     }
 
     public boolean needsReason() {
@@ -69,7 +63,7 @@ public enum RolloutAction {
         List<Answer> answers = new ArrayList<>(why.getAnswersList());
         if (rollout.getFinalization().equals("pending") && rollout.getState().equals("succeeded")) {
             answers.add(Answer.newBuilder()
-                    .setName(FINALIZE.answerName())
+                    .setName(FINALIZE.label())
                     .setEffect("run the finalize phase; the upgrade can then no longer be rolled back")
                     .setCommand("rota rollouts finalize " + rollout.getId())
                     .build());
@@ -95,7 +89,7 @@ public enum RolloutAction {
                 .filter(a -> !answer.hasRemedy() || isOneRequest(answer.getRemedy()))
                 .filter(a -> admin || !a.needsAdmin(rollout))
                 .map(a -> new Action(
-                        a.label, answer.getEffect(), answer.getCommand(), a.href(rollout), a.kind, holdId(rollout)))
+                        a.title, answer.getEffect(), answer.getCommand(), a.href(rollout), a.kind, holdId(rollout)))
                 .orElseGet(() ->
                         answer.hasRemedy() && (admin || !answer.getRemedy().getNeedsAdmin())
                                 ? RemedyActions.offer(rollout.getCluster(), answer.getRemedy())
@@ -103,9 +97,7 @@ public enum RolloutAction {
     }
 
     private static Optional<RolloutAction> named(Answer answer) {
-        return Arrays.stream(values())
-                .filter(action -> action.answerName().equals(answer.getName()))
-                .findFirst();
+        return Labelled.find(values(), answer.getName());
     }
 
     private static int place(Answer answer) {

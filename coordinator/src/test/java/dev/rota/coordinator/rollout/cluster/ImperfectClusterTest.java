@@ -10,6 +10,7 @@ import dev.rota.coordinator.codec.JournalState;
 import dev.rota.coordinator.codec.domain.PlanCodec;
 import dev.rota.coordinator.domain.Mode;
 import dev.rota.coordinator.domain.StepReport.Outcome;
+import dev.rota.coordinator.domain.calendar.Calendar;
 import dev.rota.coordinator.domain.inventory.NodeObservation;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.inventory.Survey;
@@ -557,7 +558,13 @@ class ImperfectClusterTest {
     @Test
     void anAdoptedRecipeIsRecordedAndRetriesTheFailedStep() {
         Drive d = Drive.of(Vault.of(3)).untilWorking("n1", Phase.START).answer("n1", Outcome.FAILED);
-        assertThat(WaitExplanation.answers(d.rollout(), RecipeStatus.REPLACED))
+        assertThat(WaitExplanation.explain(
+                                d.rollout(),
+                                Calendar.empty(),
+                                n -> true,
+                                d.rollout().startedAt(),
+                                RecipeStatus.REPLACED)
+                        .answers())
                 .extracting(WaitExplanation.Answer::name)
                 .containsExactly("adopt-recipe", "abort");
         Recipe fixed = Situation.recipe("vault", t -> t.replace("within: 30s", "within: 90s"));

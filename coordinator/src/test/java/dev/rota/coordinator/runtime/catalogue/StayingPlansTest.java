@@ -24,7 +24,7 @@ import dev.rota.coordinator.runtime.CoordinatorTest;
 import dev.rota.coordinator.runtime.FakeAgents;
 import dev.rota.coordinator.runtime.MemoryArtifacts;
 import dev.rota.coordinator.runtime.MemoryJournal;
-import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.coordinator.runtime.doctor.Finding;
 import dev.rota.coordinator.runtime.loop.CoordinatorAddresses;
 import dev.rota.coordinator.runtime.loop.Refusal;
 import dev.rota.coordinator.runtime.planning.PlanCreation;
@@ -207,7 +207,7 @@ class StayingPlansTest {
         return id;
     }
 
-    private List<Doctor.Finding> findings() throws Refusal {
+    private List<Finding> findings() throws Refusal {
         return coordinator.newDoctor().cluster(coordinator.config().cluster("chat"));
     }
 
@@ -215,7 +215,7 @@ class StayingPlansTest {
     void theDoctorSaysWhichNodesDifferAndHowToCompleteOrRollBackAllOfThem() throws Refusal {
         String id = abortedHalfway();
 
-        assertThat(findings()).extracting(Doctor.Finding::code).containsExactly("MODULES_DIFFER", "STALE_MODULES");
+        assertThat(findings()).extracting(Finding::code).containsExactly("MODULES_DIFFER", "STALE_MODULES");
         assertThat(findings().get(0).sentence()).contains(id, "carts", "n1 offered", "n3 old");
         assertThat(findings().get(1).node()).isEqualTo("n2");
         assertThat(findings()).allSatisfy(f -> {
@@ -298,7 +298,7 @@ class StayingPlansTest {
                 .ask(coordinator.config().cluster("chat"), List.of())
                 .join();
 
-        assertThat(findings()).extracting(Doctor.Finding::code).doesNotContain("MODULES_DIFFER");
+        assertThat(findings()).extracting(Finding::code).doesNotContain("MODULES_DIFFER");
     }
 
     @Test

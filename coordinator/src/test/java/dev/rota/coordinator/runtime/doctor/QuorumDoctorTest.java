@@ -25,7 +25,7 @@ class QuorumDoctorTest {
 
         assertThat(QuorumDoctor.findings(in.cluster(), in.recipe().withQuorum(), in.observations()).stream()
                         .findFirst()
-                        .map(Doctor.Finding::code)
+                        .map(Finding::code)
                         .orElse(""))
                 .isEqualTo(code);
     }

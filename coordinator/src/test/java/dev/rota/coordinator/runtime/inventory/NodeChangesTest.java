@@ -294,7 +294,7 @@ class NodeChangesTest {
 
         // A restart cannot be refused.
         coordinator.config().use(withoutRecipe);
-        assertThat(coordinator.newDoctor().configuration())
+        assertThat(coordinator.newDoctor().configuration().findings())
                 .singleElement()
                 .satisfies(finding -> assertThat(finding.sentence()).contains("uses recipe shop"));
         assertThat(refusal("w1", "any")).get().asString().contains("this coordinator lacks");

@@ -17,7 +17,7 @@ class RolloutActionTest {
             if (control != RolloutControl.UNRECOGNIZED && control.getNumber() > 0) {
                 why.addAnswersBuilder()
                         .setName(RolloutAction.valueOf(control.name().replace("ROLLOUT_CONTROL_", ""))
-                                .answerName());
+                                .label());
             }
         }
 

@@ -1,7 +1,9 @@
 package dev.rota.coordinator.runtime.advice.model;
 
+import dev.rota.contract.text.Labelled;
+
 /** Where a remedy takes the cluster. */
-public enum Direction {
+public enum Direction implements Labelled {
     /** On to the target of the unfinished work. */
     CONTINUE,
     /** To a sound state with the releases that the nodes have. */

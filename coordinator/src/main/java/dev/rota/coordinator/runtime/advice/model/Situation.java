@@ -31,7 +31,7 @@ import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.rollout.turn.SmokeEvaluation;
 import dev.rota.coordinator.runtime.agents.ClusterObserver;
 import dev.rota.coordinator.runtime.doctor.Assessment;
-import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.coordinator.runtime.doctor.Finding;
 import dev.rota.coordinator.runtime.request.OriginalRequest;
 import dev.rota.wire.operator.v1.CreatePlanRequest;
 import java.time.Instant;
@@ -58,7 +58,7 @@ public record Situation(
         Optional<RolloutState> active,
         Optional<WaitExplanation> why,
         CoordinatorState idle,
-        List<Doctor.Finding> findings,
+        List<Finding> findings,
         Assessment assessment,
         Instant now) {
     public String name() {
@@ -71,9 +71,7 @@ public record Situation(
 
     /** The cluster's rollouts, oldest first. */
     public List<RolloutState> rollouts() {
-        return idle.inOrder().stream()
-                .filter(r -> r.plan().cluster().equals(name()))
-                .toList();
+        return idle.rolloutsOf(name()).toList();
     }
 
     /** The rollouts since the last success, newest first. A repair may have mended only a part, so its success does not count. */

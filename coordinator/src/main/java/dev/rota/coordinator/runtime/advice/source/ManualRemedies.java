@@ -8,7 +8,7 @@ import dev.rota.coordinator.runtime.advice.model.Drawback;
 import dev.rota.coordinator.runtime.advice.model.Remedy;
 import dev.rota.coordinator.runtime.advice.model.RemedyType;
 import dev.rota.coordinator.runtime.advice.model.Situation;
-import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.coordinator.runtime.doctor.Finding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -25,12 +25,12 @@ public record ManualRemedies(Situation s) {
             return List.of();
         }
         // Nothing is known about a node until its agent answers, and a node can join only a cluster that works.
-        Comparator<Doctor.Finding> urgency = Comparator.comparing((Doctor.Finding finding) -> !ofSilentNode(finding))
+        Comparator<Finding> urgency = Comparator.comparing((Finding finding) -> !ofSilentNode(finding))
                 .thenComparing(finding -> s.outside(finding.node()));
         Set<String> nodes = new HashSet<>();
         Set<String> tasks = new HashSet<>();
         List<Remedy> remedies = new ArrayList<>();
-        for (Doctor.Finding finding : s.findings().stream()
+        for (Finding finding : s.findings().stream()
                 .filter(this::needsOperator)
                 .sorted(urgency)
                 .toList()) {
@@ -41,7 +41,7 @@ public record ManualRemedies(Situation s) {
         return remedies;
     }
 
-    private boolean needsOperator(Doctor.Finding finding) {
+    private boolean needsOperator(Finding finding) {
         boolean hasOwnRemedy = finding.repairable() || RefusalCode.DRIFT.matches(finding.code());
         boolean onlyMixed =
                 finding.is(RefusalCode.MIXED_VERSIONS) && s.releases().size() == 2;
@@ -55,7 +55,7 @@ public record ManualRemedies(Situation s) {
         return s.cluster().nodeNames().contains(finding.node()) || s.allInService();
     }
 
-    private Remedy remedy(Doctor.Finding finding) {
+    private Remedy remedy(Finding finding) {
         String subject = finding.node().isEmpty() ? s.name() : finding.node();
         Remedy remedy = Remedy.draft(RemedyType.MANUAL, Direction.REPAIR, "")
                 .withSubject(finding.node())
@@ -70,12 +70,12 @@ public record ManualRemedies(Situation s) {
         return dataMayBeDamaged && !ofSilentNode(finding) ? remedy.despite(Drawback.RISKS_DATA) : remedy;
     }
 
-    private boolean ofSilentNode(Doctor.Finding finding) {
+    private boolean ofSilentNode(Finding finding) {
         return s.cluster().nodeNames().contains(finding.node())
                 && s.seen(finding.node()).isEmpty();
     }
 
-    private static String task(Doctor.Finding finding) {
+    private static String task(Finding finding) {
         if (RefusalCode.DATA_UNKNOWN.matches(finding.code())) {
             String subject = finding.node().isEmpty() ? finding.cluster() : finding.node();
             return "if the data has another format, repair it and record that: '"

@@ -15,7 +15,7 @@ import dev.rota.coordinator.runtime.advice.model.Drawback;
 import dev.rota.coordinator.runtime.advice.model.Remedy;
 import dev.rota.coordinator.runtime.advice.model.RemedyType;
 import dev.rota.coordinator.runtime.advice.model.Situation;
-import dev.rota.coordinator.runtime.doctor.Doctor;
+import dev.rota.coordinator.runtime.doctor.Finding;
 import dev.rota.coordinator.runtime.request.OriginalRequest;
 import dev.rota.coordinator.runtime.request.Steps;
 import dev.rota.wire.operator.v1.ConfigurationChoice;
@@ -69,7 +69,7 @@ public record RepairRemedies(Situation s, PlanDefaults defaults) {
     private List<Remedy> acceptDrift() {
         List<String> drifting = s.findings().stream()
                 .filter(finding -> RefusalCode.DRIFT.matches(finding.code()))
-                .map(Doctor.Finding::node)
+                .map(Finding::node)
                 .toList();
         if (drifting.isEmpty()) {
             return List.of();
