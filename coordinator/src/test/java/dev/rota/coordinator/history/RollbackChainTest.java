@@ -132,7 +132,7 @@ class RollbackChainTest {
         assertThat(rollbackOf("r1")).startsWith("possible if the backups are intact");
         drive.next("r2", desk("2.10", "2.11").mode(Mode.FULL_STOP).plan());
         finish();
-        assertThat(rollbackOf("r1")).startsWith("not possible now: rollout r2 ran after it");
+        assertThat(rollbackOf("r1")).startsWith("not possible now: rollout r2 of cluster chat ran after r1");
         rollBack("r3", "r2", desk("2.11", "2.10"));
         finish();
         assertThat(rollbackOf("r2")).isEqualTo("done by rollout r3");

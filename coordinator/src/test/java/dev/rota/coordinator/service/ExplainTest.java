@@ -79,8 +79,7 @@ class ExplainTest {
 
         assertThat(why.getState()).isEqualTo("planned");
         assertThat(why.getCode()).isEqualTo("CLUSTER_BUSY");
-        assertThat(why.getEvidenceList()).anyMatch(e -> e.startsWith("[CLUSTER_BUSY] rollout r1 of cluster chat"));
-        assertThat(why.getEvidenceList()).anyMatch(e -> e.startsWith("[STALE_PLAN]"));
+        assertThat(why.getRequirementsList()).extracting(r -> r.getCode()).contains("CLUSTER_BUSY", "STALE_PLAN");
         assertThat(commands(why)).contains("rota why r1", "rota plan chat --to 23.04 --mode full-stop");
         assertThat(why.getAnswersList())
                 .anyMatch(a -> a.getName().equals("why") && a.getSubject().equals("r1"));

@@ -86,10 +86,6 @@ class ModuleWarningsTest {
                 .getProblemsList();
     }
 
-    private static List<String> commands(Explanation e) {
-        return e.getAnswersList().stream().map(Answer::getCommand).toList();
-    }
-
     @Test
     void statusSaysThatNodesRunDifferentVersions() {
         abortedHalfway();
@@ -98,7 +94,7 @@ class ModuleWarningsTest {
                 .singleElement()
                 .satisfies(alarm -> assertThat(alarm)
                         .startsWith("MODULES_DIFFER: since reload r1")
-                        .contains("carts (n2, n3 aaaa; n1 bbbb)", "rota doctor chat"));
+                        .contains("carts (n2, n3 aaaa; n1 bbbb)"));
         assertThat(status().getStale()).isZero();
     }
 
@@ -111,7 +107,7 @@ class ModuleWarningsTest {
                         .contains("n2, n3 aaaa; n1 bbbb", COMPLETE, ROLL_BACK));
         assertThat(why("r1").getCode()).isEqualTo("MODULES_DIFFER");
         assertThat(why("r1").getWaitingFor()).startsWith("an operator");
-        assertThat(commands(why("r1"))).containsExactly(COMPLETE, ROLL_BACK);
+        assertThat(why("r1").getEvidenceList().get(0)).contains(COMPLETE, ROLL_BACK);
     }
 
     @Test

@@ -2,6 +2,9 @@ package dev.rota.coordinator.sim.operator;
 
 import static dev.rota.coordinator.sim.operator.Client.ADMIN;
 
+import dev.rota.coordinator.security.Identity;
+import dev.rota.wire.agent.v1.ReturnAnswer;
+import dev.rota.wire.agent.v1.ReturnRequest;
 import dev.rota.contract.protocol.OperationKind;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepKey;
@@ -130,12 +133,25 @@ final class Commands {
             case "rollback" -> remedies().rollback(a);
             case "apply" -> plans.apply(a.at(2));
             case "rollouts" -> rollouts(a);
+            case "restore-host" -> {
+                return restoreHost(a.at(2));
+            }
             case "nodes" -> nodes(a);
             case "data" -> data(a);
             case "run" -> new ScriptCommands(world, client).run(a);
             default -> guards.run(a);
         }
         return "";
+    }
+
+    /** The last part of {@code rota-agent restore-host}. It does not wait for the rollout. */
+    private String restoreHost(String node) throws Refusal {
+        ReturnAnswer answer = client.call("BringBack", (s, id) -> {
+            var q = ReturnRequest.newBuilder().setInstance(s.instances().apply(node).orElse(""));
+            return s.returns().bringBack(new Identity.Agent(node), q.build());
+        });
+        world.committed().rollout(answer.getRollout()).ifPresent(r -> world.acceptLoss(r.plan().id()));
+        return answer.getSentence();
     }
 
     private String why(String subject) throws Refusal {

@@ -150,6 +150,7 @@ final class Generator {
             case 2 -> {
                 line("destroy " + victim.name);
                 line("rota nodes replace " + victim.name + " with-empty-disk");
+                maybe(50, () -> line("rota restore-host " + victim.name));
             }
             default -> {
                 line("install " + victim.name + " " + ShopNode.version(Math.min(victim.installed + 1, RELEASES)));

@@ -1,5 +1,7 @@
 package dev.rota.coordinator.sim.operator;
 
+import dev.rota.coordinator.service.node.NodeReturnService;
+import java.util.function.Function;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -31,6 +33,8 @@ record Services(
         RehearsalService rehearsals,
         RemedyService remedies,
         IdentityService identities,
+        NodeReturnService returns,
+        Function<String, Optional<String>> instances,
         ReleaseSourceService sources) {
 
     static Services of(Coordinator c, ArtifactStore artifacts, ShopSource source) {
@@ -54,6 +58,8 @@ record Services(
                 new RemedyService(
                         new RemedyContext(gate, api, state, c.config(), Optional.empty(), c::delay, c.clock())),
                 new IdentityService(gate, new AccessRecords(state, c.proposer(), c.members()), c.clock()),
+                new NodeReturnService(gate, api, state, c.config(), c.observer(), c::agentInstance),
+                c::agentInstance,
                 OperatorWiring.sources(
                         c, c.startReleases(source, catalogue, catalogue::notes, operations, direct), direct));
     }
