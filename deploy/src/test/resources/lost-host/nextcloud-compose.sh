@@ -3,6 +3,6 @@
 . "$resources/compose/nextcloud-apache.sh"
 in_project
 
-publish() { nextcloud_image 27.1.11; }
-set_up_node() { set_up 27.1.11; }
+publish() { nextcloud_image 25.0.13; }
+set_up_node() { set_up 25.0.13; }
 state() { stays && policies && running && owners && cat compose.yaml hooks/* && curl -fsS localhost:8080/kv/note; }

@@ -55,7 +55,7 @@ enum ReturnScenario {
         return switch (this) {
             case MATTERMOST, MATTERMOST_COMPOSE ->
                 List.of(MattermostReleases.build(site).get(0).artifact());
-            case NEXTCLOUD_COMPOSE -> List.of(new NextcloudProduct(site).archive("27.1.11", "27.1.11", 80000));
+            case NEXTCLOUD_COMPOSE -> List.of(new NextcloudProduct(site).archive("25.0.13", "25.0.13", 80000));
             case SAMPLE -> List.of(SampleReleases.build(Release.V1_0, site.repository(), site.directory()));
             case SEAFILE ->
                 List.of(new SeafileSetup("seafile-server", List.of("11.0.13"), "ccnet_db")

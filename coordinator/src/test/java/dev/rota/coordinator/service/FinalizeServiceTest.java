@@ -170,7 +170,7 @@ final class FinalizeServiceTest {
                     .extracting(Answer::getName)
                     .containsExactly("adopt-recipe", "abort");
         }
-        assertThat(status().getAlarmsList()).anyMatch(alarm -> alarm.contains("rota rollouts adopt-recipe"));
+        assertThat(status().getAlarmsList()).anyMatch(alarm -> alarm.startsWith("RECIPE_MISMATCH"));
     }
 
     private List<String> problems() {

@@ -342,7 +342,8 @@ class WindowBoundPlanTest {
                 .containsExactly(
                         "NEVER_FITS: 'upgrade n1' needs 20m10s, including time for a rollback; the longest upcoming opening is 15m");
         assertThat(why(id).getEvidenceList()).anyMatch(e -> e.startsWith("[NEVER_FITS] 'upgrade n1' needs 20m10s"));
-        assertThat(why(kept.getId()).getRequirementsList()).anyMatch(r -> r.getCode().equals("NEVER_FITS"));
+        assertThat(why(kept.getId()).getRequirementsList())
+                .anyMatch(r -> r.getCode().equals("NEVER_FITS"));
     }
 
     @Test

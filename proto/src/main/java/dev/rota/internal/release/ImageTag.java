@@ -34,6 +34,8 @@ public record ImageTag(String text, String prefix, Optional<Version> numbers, bo
     /** A date or a build's number, but not a year. */
     private static final Pattern BUILD_NUMBER = Pattern.compile("(?!20\\d\\d$)\\d{4,}");
 
+    private static final Pattern HOT_FIX = Pattern.compile("-\\d{1,2}");
+
     /** The tag of {@code NAME[:TAG][@DIGEST]}. */
     public static ImageTag in(String reference) {
         String tagged = reference.replaceFirst("@.*", "");
@@ -87,13 +89,14 @@ public record ImageTag(String text, String prefix, Optional<Version> numbers, bo
         NavigableMap<Version, String> releases = new TreeMap<>();
         variants.stream()
                 .filter(t -> t.size() != 2 || !series.contains(t.numbers.orElseThrow()))
-                .sorted(Comparator.comparing((ImageTag t) -> t.suffix.equals(suffix))
+                .sorted(Comparator.comparingInt(ImageTag::hotFix)
+                        .thenComparing(t -> t.suffix.equals(suffix))
                         .thenComparing(t -> t.prefix.equals(prefix))
                         .thenComparing(t -> t.suffix.length())
                         .thenComparing(ImageTag::suffix)
                         .thenComparing(t -> t.text.startsWith("v") == text.startsWith("v"))
                         .reversed())
-                .forEach(t -> releases.putIfAbsent(t.numbers.orElseThrow(), t.text));
+                .forEach(t -> releases.putIfAbsent(versionOf(t), t.text));
         return releases;
     }
 
@@ -102,7 +105,20 @@ public record ImageTag(String text, String prefix, Optional<Version> numbers, bo
         // Some publishers have only tags such as version-6.1.0 beside latest.
         String optional = numbers.isEmpty() ? "^(release|version)-" : "^release-";
         return prefix.replaceFirst(optional, "").equals(other.prefix.replaceFirst(optional, ""))
-                && form(suffix).equals(form(other.suffix));
+                && form().equals(other.form());
+    }
+
+    /** A later hot fix of this tag's own build must count as newer. */
+    private Version versionOf(ImageTag other) {
+        Version release = other.numbers.orElseThrow();
+        return other.numbers.equals(numbers) && other.hotFix() > hotFix()
+                ? Version.parse(release.text() + "." + other.hotFix())
+                : release;
+    }
+
+    /** The number after that of a build, as in {@code stable-11248-3}; otherwise 0. */
+    private int hotFix() {
+        return isBuild() && HOT_FIX.matcher(suffix).matches() ? Integer.parseInt(suffix.substring(1)) : 0;
     }
 
     private List<ImageTag> variants(List<String> tags) {
@@ -121,8 +137,8 @@ public record ImageTag(String text, String prefix, Optional<Version> numbers, bo
                 .collect(Collectors.toSet());
     }
 
-    private static String form(String suffix) {
-        return BUILD.matcher(suffix).replaceAll(m -> m.group(1) == null ? "#" : "$1");
+    private String form() {
+        return hotFix() > 0 ? "" : BUILD.matcher(suffix).replaceAll(m -> m.group(1) == null ? "#" : "$1");
     }
 
     private int size() {

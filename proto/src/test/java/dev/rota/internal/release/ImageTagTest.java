@@ -62,6 +62,8 @@ class ImageTagTest {
         "v2.1.0, 2.2.0 v2.2.0 2.3.0 v2.4.0-rc.1 v2.4.0b1 v2.2 v2 20260104, v2.2.0 2.3.0",
         "postgresql-latest, postgresql-v2.1.0 mysql-v2.2.0, postgresql-v2.1.0",
         "release, v1.2.0 v1.3.0-cuda, v1.2.0",
+        "stable-11248-3, stable-11248 stable-11248-3 stable-11653 unstable-11700, stable-11248-3 stable-11653",
+        "stable-10581, stable-10581 stable-10581-1 stable-11031 stable-11031-1, stable-10581 stable-10581-1 stable-11031-1",
         "20251201, 20260104 3.1.0 7, 20260104",
         "2025-12-01, 2026-01-04 latest, 2026-01-04",
         "RELEASE.2025-04-22T22-12-26Z, RELEASE.2025-09-07T16-13-09Z RELEASE.2025-09-07T16-13-09Z-cpuv1, RELEASE.2025-09-07T16-13-09Z"

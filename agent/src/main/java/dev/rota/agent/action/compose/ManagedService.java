@@ -217,6 +217,7 @@ final class ManagedService {
     ProjectFiles files() {
         if (files == null) {
             newest(name())
+                    .map(this::withMostFiles)
                     .filter(container -> !records.lines(PROJECT).equals(List.of(ProjectFiles.recordOf(container))))
                     .ifPresent(container -> {
                         requireSafe(container.imageId());
@@ -229,6 +230,20 @@ final class ManagedService {
             files = recorded.withHome(home(recorded));
         }
         return files;
+    }
+
+    /** Compose keeps a container that an added file does not change, so only the labels of a newer one name that file. */
+    private Container withMostFiles(Container own) {
+        ProjectFiles known = ProjectFiles.parse(ProjectFiles.recordOf(own));
+        return containers().stream()
+                .takeWhile(other -> !other.id().equals(own.id()))
+                .filter(other ->
+                        ProjectFiles.parse(ProjectFiles.recordOf(other)).addsFilesTo(known))
+                .filter(other -> docker.image(other.imageId())
+                        .flatMap(ImageSafety::objection)
+                        .isEmpty())
+                .findFirst()
+                .orElse(own);
     }
 
     /** It is recorded, because a rollback may have to create every container again. */

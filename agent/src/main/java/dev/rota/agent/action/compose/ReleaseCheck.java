@@ -5,6 +5,7 @@ import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
 import static dev.rota.agent.action.compose.rule.ServiceSets.union;
 
 import dev.rota.agent.action.compose.host.HostFiles;
+import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.model.Image;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Tries all that an install and a start need, while the service still runs. */
 record ReleaseCheck(ManagedService service) {
@@ -57,6 +59,7 @@ record ReleaseCheck(ManagedService service) {
                 new SupportCheck(service).requireApplied(edits.affected());
             }
             requireSameMajors(release, companions);
+            Stream.concat(Stream.of(release.image()), companions.stream()).forEach(this::requireRunnable);
             if (service.settings().data().mountsAreData()) {
                 requireKeptVolumes(release, companions, saved);
             }
@@ -100,6 +103,25 @@ record ReleaseCheck(ManagedService service) {
                 .isPresent()) {
             throw refused("release " + release.version() + " is the image " + reference
                     + ", whose tag is another version; remove the release, and add it as " + tagged.orElseThrow());
+        }
+    }
+
+    /** Docker pulls an image that has only one architecture on any host. The host may emulate that of the running image. */
+    private void requireRunnable(PinnedImage next) {
+        String wanted =
+                service.docker().image(next.id()).map(Image::architecture).orElse("");
+        boolean runsAlready = service.usedImage(next.service())
+                .filter(used -> used.architecture().equals(wanted))
+                .isPresent();
+        if (wanted.isEmpty()
+                || runsAlready
+                || !service.config().service(next.service()).platform().isEmpty()) {
+            return;
+        }
+        Programs.Answer host = service.docker().attempt("version", "--format", "{{.Server.Arch}}");
+        if (host.succeeded() && !host.lastLine().equals(wanted)) {
+            throw refused("the image " + next.reference() + " is built for " + wanted + ", and this host is "
+                    + host.lastLine());
         }
     }
 

@@ -291,7 +291,11 @@ record ServiceStart(ManagedService service) {
         boolean addressesChanged = !new ServiceStop(service)
                 .addresses(wanted)
                 .equals(service.records().lines(ADDRESSES));
-        if (!proxies.isEmpty() && addressesChanged && service.activeServices().contains(service.name())) {
+        if (!addressesChanged || !service.activeServices().contains(service.name())) {
+            return;
+        }
+        new SharedProxies(service).refresh(wanted);
+        if (!proxies.isEmpty()) {
             Programs.Answer restarted = service.change(
                     proxies,
                     Stream.concat(Stream.of("restart", "--no-deps", "--"), proxies.stream())

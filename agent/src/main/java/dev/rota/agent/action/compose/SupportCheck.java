@@ -39,6 +39,12 @@ record SupportCheck(ManagedService service) {
         if (service.active(Set.of(service.name())).size() > 1) {
             throw refused("the service " + service.name() + " has several replicas, which is not supported");
         }
+        refuseIf(
+                service.config().scheduledJobs().stream()
+                        .findFirst()
+                        .map(
+                                job -> "the job " + job
+                                        + " has a schedule, so Docker could start it during a backup or a restore; make it a manual job, and start it with a timer"));
         service.moving().forEach(this::requireReplaceable);
         service.containers(service.stopped()).forEach(container -> service.requireSafe(container.imageId()));
         except(service.stopped(), service.moving()).forEach(this::requireOtherRepository);

@@ -1,5 +1,6 @@
 package dev.rota.coordinator.artifact.source;
 
+import dev.rota.contract.recipe.ComposeProducts;
 import dev.rota.contract.version.Version;
 import dev.rota.contract.yaml.ConfigException;
 import dev.rota.contract.yaml.YamlDocument;
@@ -37,13 +38,18 @@ import java.util.stream.Stream;
 record MirrorIndex(URI directory, Optional<List<Entry>> releases, Optional<List<String>> notes) {
     record Entry(Version version, Optional<Instant> published, List<PublishedFile> files) {}
 
-    /** A local directory needs no index if it has only notes. */
+    /** A local directory needs no index if it has only notes, and a Compose application needs no directory. */
     static MirrorIndex read(URI mirror, String product, Downloads downloads) throws IOException {
         URI directory = mirror.resolve(product + "/");
         URI url = directory.resolve("index.yaml");
         Optional<byte[]> bytes = downloads.read(url, Downloads.MAX_METADATA);
         if (bytes.isEmpty()) {
-            if (!isLocal(directory) || !Files.isDirectory(Path.of(directory).resolve("notes"))) {
+            // An application's releases are in its registry, and few have notes.
+            boolean needsNothing =
+                    ComposeProducts.isGeneric(product) && (!isLocal(mirror) || Files.isDirectory(Path.of(mirror)));
+            boolean hasNotes =
+                    isLocal(directory) && Files.isDirectory(Path.of(directory).resolve("notes"));
+            if (!needsNothing && !hasNotes) {
                 throw new IOException("the mirror has no " + Downloads.shown(url)
                         + (isLocal(directory) ? ", and no directory notes beside it" : ""));
             }

@@ -70,7 +70,8 @@ public final class ProblemViews {
     /** Adds the subject's own problems. The first becomes the cause, unless the explanation has one. */
     public static Explanation explained(Explanation why, List<Problem> own) {
         Explanation.Builder b = why.toBuilder().clearEvidence();
-        boolean namesCause = !own.isEmpty() && why.getCode().isEmpty() && why.getCause().isEmpty();
+        boolean namesCause =
+                !own.isEmpty() && why.getCode().isEmpty() && why.getCause().isEmpty();
         if (namesCause) {
             Problem first = own.get(0);
             b.setCode(first.getCode())

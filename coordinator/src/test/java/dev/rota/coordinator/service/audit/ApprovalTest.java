@@ -86,7 +86,7 @@ final class ApprovalTest {
         assertThat(plan.getApproval())
                 .isEqualTo(PlanApproval.newBuilder().setRequired(true).build());
         assertThat(refusal(() -> site.apply(CAT, id)))
-                .isEqualTo("APPROVAL_REQUIRED: cluster chat requires approval: an operator other than ada must run"
+                .isEqualTo("APPROVAL_REQUIRED: cluster chat requires approval; an operator other than ada must run"
                         + " 'rota plan approve " + id + "'; then run 'rota apply " + id + " --wait'");
         assertThat(site.as(VIC)
                         .explain(ExplainRequest.newBuilder().setSubject(id).build())

@@ -11,7 +11,6 @@ import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Reloads;
 import dev.rota.coordinator.grpc.operator.OperatorHarness;
 import dev.rota.coordinator.rollout.state.Event.Control;
-import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Cluster;
 import dev.rota.wire.operator.v1.DiagnoseRequest;
 import dev.rota.wire.operator.v1.ExplainRequest;

@@ -3,13 +3,13 @@ package dev.rota.coordinator.sim.operator;
 import static dev.rota.coordinator.sim.operator.RollbackCommandTest.after;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import dev.rota.wire.operator.v1.Recovery;
 import dev.rota.wire.operator.v1.Remedy;
 import java.util.EnumSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes that were emptied, replaced, cut off or upgraded without Rota, and {@code rota nodes rejoin}. */
 class AccidentsTest {
@@ -35,13 +35,22 @@ class AccidentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sleep 1", "until join; leader killed", "fail join FAILS_BEFORE_EFFECT; settle; rota restore-host n2"})
+    @ValueSource(
+            strings = {
+                "sleep 1",
+                "until join; leader killed",
+                "fail join FAILS_BEFORE_EFFECT; settle; rota restore-host n2"
+            })
     void aLostHostRejoinsAlsoAfterAFailoverOrAHold(String meanwhile) {
-        after("join", "destroy n2; rota nodes replace n2 with-empty-disk; crash n2; sleep 25; rota restore-host n2; " + meanwhile + "; settle", s -> {
-            assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
-            assertThat(s.world().shop().allServe()).isTrue();
-            assertThat(s.output("rota restore-host n2")).contains("its data was not changed");
-        });
+        after(
+                "join",
+                "destroy n2; rota nodes replace n2 with-empty-disk; crash n2; sleep 25; rota restore-host n2; "
+                        + meanwhile + "; settle",
+                s -> {
+                    assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+                    assertThat(s.world().shop().allServe()).isTrue();
+                    assertThat(s.output("rota restore-host n2")).contains("its data was not changed");
+                });
     }
 
     @ParameterizedTest

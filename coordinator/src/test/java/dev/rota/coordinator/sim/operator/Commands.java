@@ -2,9 +2,6 @@ package dev.rota.coordinator.sim.operator;
 
 import static dev.rota.coordinator.sim.operator.Client.ADMIN;
 
-import dev.rota.coordinator.security.Identity;
-import dev.rota.wire.agent.v1.ReturnAnswer;
-import dev.rota.wire.agent.v1.ReturnRequest;
 import dev.rota.contract.protocol.OperationKind;
 import dev.rota.contract.protocol.Phase;
 import dev.rota.coordinator.domain.StepKey;
@@ -12,7 +9,10 @@ import dev.rota.coordinator.rollout.state.NodeState;
 import dev.rota.coordinator.rollout.state.RolloutState;
 import dev.rota.coordinator.rollout.state.RolloutStatus;
 import dev.rota.coordinator.runtime.loop.Refusal;
+import dev.rota.coordinator.security.Identity;
 import dev.rota.coordinator.sim.Breach;
+import dev.rota.wire.agent.v1.ReturnAnswer;
+import dev.rota.wire.agent.v1.ReturnRequest;
 import dev.rota.wire.inventory.v1.AddNodeRequest;
 import dev.rota.wire.inventory.v1.ChangeTestAccountsRequest;
 import dev.rota.wire.inventory.v1.RemoveNodeRequest;
@@ -147,10 +147,13 @@ final class Commands {
     /** The last part of {@code rota-agent restore-host}. It does not wait for the rollout. */
     private String restoreHost(String node) throws Refusal {
         ReturnAnswer answer = client.call("BringBack", (s, id) -> {
-            var q = ReturnRequest.newBuilder().setInstance(s.instances().apply(node).orElse(""));
+            var q = ReturnRequest.newBuilder()
+                    .setInstance(s.instances().apply(node).orElse(""));
             return s.returns().bringBack(new Identity.Agent(node), q.build());
         });
-        world.committed().rollout(answer.getRollout()).ifPresent(r -> world.acceptLoss(r.plan().id()));
+        world.committed()
+                .rollout(answer.getRollout())
+                .ifPresent(r -> world.acceptLoss(r.plan().id()));
         return answer.getSentence();
     }
 

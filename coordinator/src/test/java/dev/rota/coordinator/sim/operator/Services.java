@@ -1,7 +1,5 @@
 package dev.rota.coordinator.sim.operator;
 
-import dev.rota.coordinator.service.node.NodeReturnService;
-import java.util.function.Function;
 import dev.rota.coordinator.port.ArtifactReplication;
 import dev.rota.coordinator.port.ArtifactStore;
 import dev.rota.coordinator.runtime.Coordinator;
@@ -17,6 +15,7 @@ import dev.rota.coordinator.service.ReleaseSourceService;
 import dev.rota.coordinator.service.RequestGate;
 import dev.rota.coordinator.service.access.IdentityService;
 import dev.rota.coordinator.service.audit.ApprovalService;
+import dev.rota.coordinator.service.node.NodeReturnService;
 import dev.rota.coordinator.service.rehearsal.RehearsalService;
 import dev.rota.coordinator.service.remedy.RemedyContext;
 import dev.rota.coordinator.service.remedy.RemedyService;
@@ -24,6 +23,7 @@ import dev.rota.coordinator.service.review.ReviewService;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /** The service layer of one coordinator, wired as the program wires it behind gRPC. */
 record Services(

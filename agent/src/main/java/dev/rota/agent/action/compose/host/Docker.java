@@ -255,7 +255,7 @@ public final class Docker {
         return attempt(List.of(words));
     }
 
-    private Programs.Answer attempt(List<String> words) {
+    public Programs.Answer attempt(List<String> words) {
         return programs.run(Stream.concat(Stream.of("docker"), words.stream()).toList());
     }
 }

@@ -66,6 +66,15 @@ public record ProjectFiles(Path directory, List<Path> composeFiles, List<Path> e
         return Stream.concat(composeFiles.stream(), variableFiles().stream()).toList();
     }
 
+    /** Whether these are the other's files, and further ones that exist. */
+    public boolean addsFilesTo(ProjectFiles other) {
+        return directory.equals(other.directory)
+                && environmentFiles.equals(other.environmentFiles)
+                && composeFiles.size() > other.composeFiles.size()
+                && composeFiles.containsAll(other.composeFiles)
+                && composeFiles.stream().allMatch(Files::isRegularFile);
+    }
+
     public void requireExisting() {
         for (Path file : composeFiles) {
             if (!Files.isRegularFile(file)) {

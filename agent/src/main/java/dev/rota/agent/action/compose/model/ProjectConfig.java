@@ -49,6 +49,15 @@ public final class ProjectConfig {
                 .toList();
     }
 
+    /** The jobs that the engine starts by a schedule. */
+    public List<String> scheduledJobs() {
+        return json.at("jobs").members().entrySet().stream()
+                .filter(job ->
+                        !job.getValue().at("triggers", "schedule").items().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     public String image(String service) {
         return service(service).image();
     }

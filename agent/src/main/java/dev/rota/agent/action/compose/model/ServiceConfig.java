@@ -28,6 +28,11 @@ public record ServiceConfig(String name, JsonFields json) {
         return json.at("build").exists();
     }
 
+    /** Empty unless the files choose an architecture. */
+    public String platform() {
+        return json.at("platform").text();
+    }
+
     public String pullPolicy() {
         return json.at("pull_policy").text();
     }

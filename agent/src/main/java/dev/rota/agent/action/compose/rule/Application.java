@@ -86,8 +86,13 @@ public final class Application {
         if (others.isEmpty() || moving.stream().anyMatch(service -> namesInFiles(service, database))) {
             return true;
         }
-        boolean claimedByAnother = others.stream()
-                .anyMatch(other -> reachedFrom(Set.of(other)).contains(database) || namesInFiles(other, database));
+        // A job with the image of a database that it uses, such as one that initialises it, belongs to that database.
+        Set<String> parts =
+                union(Set.of(database), only(graph.usedBy(Set.of(database)), config.sharingImage(database)));
+        boolean claimedByAnother = Collections.disjoint(parts, reached)
+                && others.stream()
+                        .anyMatch(other -> !Collections.disjoint(reachedFrom(Set.of(other)), parts)
+                                || namesInFiles(other, database));
         // Nobody is known to use it. A needless backup costs time, and a missing one costs the rollback.
         return !claimedByAnother
                 && moving.stream().anyMatch(service -> config.service(service).getsFiles());

@@ -26,8 +26,12 @@ public final class HomeDirectory {
         Map<Path, Integer> votes = new TreeMap<>();
         for (String below :
                 BELOW_HOME.matcher(files).results().map(found -> found.group(1)).collect(Collectors.toSet())) {
+            Path part = Path.of(below).normalize();
+            boolean isMounted = bound.stream().anyMatch(source -> source.endsWith(part));
             for (Path source : Set.copyOf(bound)) {
-                without(source, Path.of(below).normalize()).ifPresent(home -> votes.merge(home, 1, Integer::sum));
+                if (!isMounted || source.endsWith(part)) {
+                    without(source, part).ifPresent(home -> votes.merge(home, 1, Integer::sum));
+                }
             }
         }
         // A mount "./data" looks like "~/data" in a home that is the project's directory.
@@ -36,10 +40,14 @@ public final class HomeDirectory {
         return votes.keySet().stream().max(likelihood);
     }
 
-    private static Optional<Path> without(Path source, Path end) {
-        int names = source.getNameCount() - end.getNameCount();
-        return source.endsWith(end) && names > 0
-                ? Optional.of(Path.of("/").resolve(source.subpath(0, names)))
-                : Optional.empty();
+    /** A variable can name a directory below the home, and a mount one below that. */
+    private static Optional<Path> without(Path source, Path part) {
+        for (Path above = source; above != null; above = above.getParent()) {
+            int names = above.getNameCount() - part.getNameCount();
+            if (above.endsWith(part) && names > 0) {
+                return Optional.of(Path.of("/").resolve(above.subpath(0, names)));
+            }
+        }
+        return Optional.empty();
     }
 }

@@ -3,9 +3,12 @@ package dev.rota.agent.action.compose.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rota.agent.action.compose.model.Container;
+import dev.rota.agent.action.compose.model.JsonFields;
+import dev.rota.agent.action.compose.model.ProjectConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class ApplicationTest {
@@ -102,5 +105,24 @@ class ApplicationTest {
         assertThat(ofUser.databases()).containsExactly(new Neighbours.Tie(database, user));
         assertThat(ofUser.guests()).containsExactly(new Neighbours.Tie(guest, user));
         assertThat(guest.service()).isEmpty();
+    }
+
+    @Test
+    void aJobThatInitialisesADatabaseBelongsToItsUser() {
+        ProjectGraph project = new ProjectGraph(new ProjectConfig(JsonFields.parse("""
+                {"services": {"chat": {"image": "a/chat:1", "environment": {"MONGO_URL": "mongodb://db/chat"}},
+                  "graphs": {"image": "b/graphs:1", "volumes": [{"target": "/data"}]},
+                  "db": {"image": "mongo:8"}, "init": {"image": "mongo:8", "depends_on": {"db": {}}}}}
+                """)));
+        Function<String, Set<String>> databases = main -> new Application(
+                        project,
+                        main,
+                        Set.of(main),
+                        DataChoice.AUTO,
+                        project.config().names(),
+                        any -> Set.of())
+                .databases();
+        assertThat(databases.apply("graphs")).isEmpty();
+        assertThat(databases.apply("chat")).contains("db");
     }
 }

@@ -18,4 +18,10 @@ class HomeDirectoryTest {
         assertThat(HomeDirectory.of("volumes: [./data:/a]", PROJECT, bound)).isEmpty();
         assertThat(HomeDirectory.of("volumes: [~/other:/a]", PROJECT, bound)).isEmpty();
     }
+
+    @Test
+    void aVariableMayNameTheParentOfTheMounts() {
+        List<Path> bound = List.of(Path.of("/home/ops/.meet-cfg/web"), Path.of("/home/ops/.meet-cfg/prosody/config"));
+        assertThat(HomeDirectory.of("CONFIG=~/.meet-cfg", PROJECT, bound)).contains(Path.of("/home/ops"));
+    }
 }
