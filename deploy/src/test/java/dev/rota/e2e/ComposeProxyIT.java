@@ -26,9 +26,7 @@ class ComposeProxyIT {
             String address = site.sh("address");
 
             site.sh("image shop:2.0 2.0; image shop:3.0 3.0; arm_image shop:4.0");
-            for (String version : List.of("2.0", "3.0", "4.0")) {
-                site.add("compose.shop", version, "shop:" + version);
-            }
+            site.add("compose.shop", "2.0", "shop:2.0");
             site.rota(UPGRADE + "2.0", DONE);
             assertThat(site.sh("address")).isNotEqualTo(address);
             assertThat(site.sh("site; docker compose exec -T worker busybox env"))
@@ -40,11 +38,13 @@ class ComposeProxyIT {
                     docker compose start web; docker kill -s HUP proxy-front-1; sleep 2; docker rm -f older
                     systemd-run --quiet sh -c 'docker wait project-web-1; echo broken >> /srv/proxy/nginx.conf'
                     """);
+            site.add("compose.shop", "3.0", "shop:3.0");
             assertThat(site.rota(UPGRADE + "3.0", HELD)).contains("the proxy proxy-front-1", "worked before the stop");
             site.sh("sed -i /^broken/d /srv/proxy/nginx.conf");
             site.retry("shop", DONE);
             assertThat(site.sh("site")).isEqualTo("3.0");
 
+            site.add("compose.shop", "4.0", "shop:4.0");
             String containers = site.sh("containers");
             assertThat(site.refused(FIRST, "rota " + UPGRADE + "4.0")).contains("is built for arm64");
             assertThat(site.sh("containers")).isEqualTo(containers);

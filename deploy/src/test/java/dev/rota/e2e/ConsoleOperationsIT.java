@@ -66,6 +66,33 @@ class ConsoleOperationsIT {
         }
     }
 
+    @Test
+    void aRollbackOfSeveralRolloutsContinuesAfterThePageIsLeft(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
+        Chromium chromium = chromium();
+        try (Scene<SampleProduct> cluster = new Scene<>(directory, SampleProduct::new, 3, Optional.of(recipes(directory)), 1);
+                Browser started = chromium.start(directory.resolve("browser"))) {
+            scene = cluster;
+            browser = started;
+            scene.rota().coordinators().serveConsoles();
+            scene.startWithReleases();
+            browser.signIn(TranscriptsIT.find("(?m)^(https://\\S+)", run("console")));
+            // One rollout upgrades n1, and another the others.
+            apply(scene.plan("1.1", "--nodes", "n1"), "succeeded");
+            apply(scene.plan("1.1"), "succeeded");
+
+            open("/clusters/shop/recover");
+            browser.follow("#do-downgrade");
+            browser.follow("#confirm");
+            String remedy = browser.url();
+            open("/");
+            browser.until("the second rollback has begun", () -> Json.text(scene.rollout(), "id").equals("shop-4"));
+            browser.open(remedy);
+            browser.awaitText("#remedy #state", "succeeded");
+            assertThat(browser.count("#remedy tbody tr")).isGreaterThan(1);
+            scene.assertRuns("1.0");
+        }
+    }
+
     private void backUp() throws IOException, InterruptedException {
         open("/clusters/shop");
         browser.follow("#do-backup");
