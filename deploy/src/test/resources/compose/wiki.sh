@@ -39,3 +39,18 @@ wiki_state() {
 }
 
 wiki_started() { docker compose --project-directory /srv/wiki ps --quiet | xargs docker inspect -f '{{.State.StartedAt}}'; }
+
+# A second project on the host, whose proxy keeps a certificate.
+start_blog() {
+    mkdir -p /srv/blog/{data,tls} && cd /srv/blog || return
+    image blog:1.0 1.0
+    image caddy:2 2
+    cat > compose.yaml <<END
+services:
+  blog: {image: "$registry/blog:1.0", restart: always, ports: ["8081:8080"], volumes: [./data:/data]}
+  caddy: {image: "$registry/caddy:2", restart: always, ports: ["80:8080"], volumes: [./tls:/data]}
+END
+    docker compose --progress quiet up -d
+    echo post > data/post
+    echo key > tls/certificate
+}

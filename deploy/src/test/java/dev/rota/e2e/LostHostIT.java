@@ -59,6 +59,17 @@ class LostHostIT {
     }
 
     @Test
+    void twoApplicationsComeBackWithoutAHold() throws IOException, InterruptedException {
+        startWiki("start_blog; ");
+        sh("rota backup blog --yes --stable 0s");
+        loseDocker();
+        sh("rm -rf /srv/blog");
+        guide.restored(SERVER);
+        assertThat(sh("cat /srv/blog/data/post /srv/blog/tls/certificate; curl -fsS localhost/version")).isEqualTo("post\nkey\n2");
+        assertThat(Integer.parseInt(sh("rota audit | grep -c bring-back"))).isLessThan(20);
+    }
+
+    @Test
     void copiesServeARollbackAndTheirFailuresLoseNothing() throws IOException, InterruptedException {
         startWiki();
         String before = sh("wiki_state");
@@ -121,7 +132,7 @@ class LostHostIT {
         guide = LostHostGuide.boot(site, hosts, "bookworm-nextcloud", true, "nextcloud/fixture.sh");
         String archive = RotaPackages.share(hosts, releases.archive(releases.target()));
         String install = "dpkg --install " + RotaPackages.share(hosts, deb);
-        sh("set_up " + archive + " apache_with_mariadb; " + install + "; rota-coordinator init --local --yes");
+        assertThat(sh("set_up " + archive + " apache_with_mariadb; " + install + "; rota-coordinator init --local --yes 2>&1")).doesNotContain("logins are not tested");
         guide.awaitNode(SERVER, "nextcloud");
         guide.setUpCopies(SERVER, "nextcloud", true);
         assertThat(sh("rota backup nextcloud --verify").replaceAll("\\s+", " "))
@@ -137,9 +148,13 @@ class LostHostIT {
     }
 
     private void startWiki() throws IOException, InterruptedException {
+        startWiki("");
+    }
+
+    private void startWiki(String others) throws IOException, InterruptedException {
         guide = LostHostGuide.boot(site, hosts, "trixie-docker", false, "compose/fixture.sh", "compose/wiki.sh");
         guide.on(STORE, "systemctl start docker-registry");
-        sh("install_units; start_wiki; rota-coordinator init --local --yes");
+        sh("install_units; start_wiki; " + others + "rota-coordinator init --local --yes");
         sh("echo 'releases: {insecure_registries: [\"store:5000\"]}' >> /etc/rota/coordinator.yaml");
         guide.awaitNode(SERVER, "wiki");
         guide.setUpCopies(SERVER, "wiki", true);

@@ -79,7 +79,8 @@ public final class NodeSetup {
             }
         }
         copy(paths, tree);
-        copy(linkedFiles(tree), tree);
+        // A link in a container's mount means a path of that container.
+        copy(context.isComposeService() ? List.of() : linkedFiles(tree), tree);
         // They stay empty, and keep their owners and modes.
         for (Path path :
                 Iterables.concat(list.paths(Item.DATA), list.paths(Item.DIRECTORY), list.paths(Item.RELEASE))) {

@@ -156,10 +156,11 @@ public final class RestoreHostCommand implements Callable<Integer> {
                 + String.join(", ", keptOperators) + " are revoked"));
         for (HostPreparation node : nodes) {
             SetupCopy copy = node.copy();
-            out.println("  " + copy.node() + " of " + copy.cluster() + ": "
-                    + (node.repository().hasPeers(copy)
-                            ? "gets the data of the other nodes, which keep serving"
-                            : "from " + copy.described() + "; what was written since is lost"));
+            String source = node.repository().hasPeers(copy)
+                    ? "gets the data of the other nodes, which keep serving"
+                    : "from " + copy.described() + "; what was written since is lost";
+            String unless = node.record().has(Mark.PREPARED) ? "keeps its data if it serves already; otherwise " : "";
+            out.println("  " + copy.node() + " of " + copy.cluster() + ": " + unless + source);
             List<String> packages = node.missingPackages();
             if (!packages.isEmpty()) {
                 out.println("    installs the packages " + String.join(" ", packages));

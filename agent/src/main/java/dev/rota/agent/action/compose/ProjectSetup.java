@@ -3,8 +3,12 @@ package dev.rota.agent.action.compose;
 import static dev.rota.agent.action.compose.host.ServiceRecords.LAST_IMAGES;
 import static dev.rota.agent.action.compose.host.ServiceRecords.STARTED;
 import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
+import static dev.rota.agent.action.compose.rule.ServiceSets.except;
 import static dev.rota.agent.action.compose.rule.ServiceSets.only;
+import static dev.rota.agent.action.compose.rule.ServiceSets.where;
 
+import dev.rota.agent.action.compose.rule.ServiceKind;
+import java.util.regex.Pattern;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.host.ComposeFailure;
@@ -42,6 +46,8 @@ import java.util.stream.Stream;
 public record ProjectSetup(List<Path> files, List<Path> data, List<Path> volumes, Map<Path, String> records) {
     /** The images of the services that run beside those which Rota stops, such as a proxy, or a database that is dumped. */
     private static final String OTHER_IMAGES = "other-images";
+
+    private static final Pattern TRANSIENT = Pattern.compile(".*/(logs?|cache|tmp|run)(/.*)?");
 
     /** Inspects the running service. */
     public static ProjectSetup of(StepContext context, Deadline deadline) throws IOException, InterruptedException {
@@ -92,7 +98,20 @@ public record ProjectSetup(List<Path> files, List<Path> data, List<Path> volumes
                 .filter(mount -> mount.kind() == HostMount.Kind.VOLUME)
                 .map(HostMount::source)
                 .toList();
+        Stream<Path> covered = Stream.concat(written.stream().map(HostMount::source), skipped.stream());
+        files.addAll(proxyDirectories(service, except(others, writers), covered.toList()));
         return new ProjectSetup(files, data, volumes, records);
+    }
+
+    /** No backup has the directories in which a proxy such as Caddy keeps its certificates. */
+    private static List<Path> proxyDirectories(ManagedService service, Set<String> others, List<Path> ofApplication) {
+        Set<String> proxies = where(only(others, service.graph().ofKind(ServiceKind.PROXY, ServiceKind.TOOL)), name -> service.config().service(name).publishesPorts());
+        return service.mounts(service.containers(proxies)).stream()
+                .filter(mount -> mount.kind() == HostMount.Kind.BIND && mount.writable() && !MountRules.isSystem(mount.source()))
+                .filter(mount -> !TRANSIENT.matcher(mount.path()).matches())
+                .map(HostMount::source)
+                .filter(source -> ofApplication.stream().noneMatch(path -> path.startsWith(source) || source.startsWith(path)))
+                .toList();
     }
 
     private static String images(ManagedService service, Set<String> services) {

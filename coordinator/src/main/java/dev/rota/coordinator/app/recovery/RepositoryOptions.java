@@ -46,9 +46,12 @@ final class RepositoryOptions {
             throws IOException, InterruptedException {
         Restic restic = restic();
         String name = backup.manifest().coordinator();
+        CoordinatorState state = backup.state().state();
+        // Only the records of the joins say which nodes share a host.
+        Inventory inventory = state.registry().inventory().applyTo(state.inventory());
         List<Snapshot> all = restic.snapshots(FOR_LISTS).all();
         new RepositoryUsers(repository, all, LocalHost.name())
-                .requireLocal(name, backup.state().state().inventory(), config.copies());
+                .requireLocal(name, inventory, config.copies());
         List<Snapshot> earlier = all.stream()
                 .filter(snapshot -> COORDINATOR.matches(snapshot)
                         && COORDINATOR.owner(snapshot).equals(name)
@@ -56,8 +59,7 @@ final class RepositoryOptions {
                 .toList();
         Map<String, String> tags = new LinkedHashMap<>(COORDINATOR.tags(name));
         tags.put(Restic.INSTALLATION, installation);
-        CoordinatorState state = backup.state().state();
-        long hosts = state.inventory().clusters().stream()
+        long hosts = inventory.clusters().stream()
                 .flatMap(cluster -> cluster.nodes().stream())
                 .map(Inventory.Node::hostName)
                 .distinct()

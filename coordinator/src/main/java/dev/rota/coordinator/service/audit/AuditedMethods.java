@@ -1,5 +1,6 @@
 package dev.rota.coordinator.service.audit;
 
+import dev.rota.wire.agent.v1.ReturnRequest;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
 import dev.rota.wire.operator.v1.RunScriptRequest;
@@ -57,6 +58,7 @@ public final class AuditedMethods {
     static boolean isPreview(Message request) {
         Descriptors.FieldDescriptor dryRun = request.getDescriptorForType().findFieldByName("dry_run");
         return (dryRun != null && request.getField(dryRun).equals(true))
-                || (request instanceof RunScriptRequest script && script.getCheck());
+                || (request instanceof RunScriptRequest script && script.getCheck())
+                || (request instanceof ReturnRequest follow && !follow.getRollout().isEmpty());
     }
 }

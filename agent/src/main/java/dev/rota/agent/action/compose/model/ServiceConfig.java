@@ -107,9 +107,13 @@ public record ServiceConfig(String name, JsonFields json) {
                 .toList();
     }
 
+    public boolean publishesPorts() {
+        return !json.at("ports").items().isEmpty();
+    }
+
     /** Whether users reach it: through a port of the host, or through a proxy that reads its labels or variables. */
     public boolean isReachable() {
-        boolean hasPort = !json.at("ports").items().isEmpty()
+        boolean hasPort = publishesPorts()
                 || onHostNetwork()
                 || networkProvider().isPresent();
         boolean isRouted = !environment().getOrDefault("VIRTUAL_HOST", "").isEmpty()
