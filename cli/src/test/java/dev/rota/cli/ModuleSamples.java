@@ -56,7 +56,8 @@ public final class ModuleSamples {
     /** A plan that loads one module on two nodes. */
     public static Plan patch() {
         Plan.Builder plan = reload().toBuilder()
-                .setOperation("patch").setDescription("operating system update")
+                .setOperation("patch")
+                .setDescription("operating system update")
                 .clearModules()
                 .clearModulesSha256()
                 .setReboot("when-needed")
@@ -77,7 +78,8 @@ public final class ModuleSamples {
 
     public static Plan reload() {
         Plan.Builder plan = PlanSamples.softPlan().toBuilder()
-                .setOperation("reload").setDescription("reload of mod_ping from the files on the nodes")
+                .setOperation("reload")
+                .setDescription("reload of mod_ping from the files on the nodes")
                 .setTo("23.10")
                 .clearPath()
                 .addAllPath(List.of("23.10", "23.10"))
@@ -95,7 +97,8 @@ public final class ModuleSamples {
     /** The plan that takes a reload back on the one node that has something of it. */
     public static Plan back() {
         return reload().toBuilder()
-                .setRollbackOf("chat-7").setDescription("undo of the reload chat-7 (mod_new, mod_ping)")
+                .setRollbackOf("chat-7")
+                .setDescription("undo of the reload chat-7 (mod_new, mod_ping)")
                 .clearModules()
                 .addModules(PlannedModule.newBuilder()
                         .setNode("n1")
@@ -118,7 +121,8 @@ public final class ModuleSamples {
                 .setWanted(NEW)
                 .build();
         return Samples.running().toBuilder()
-                .setOperation("reload").setDescription("reload of mod_ping from the files on the nodes")
+                .setOperation("reload")
+                .setDescription("reload of mod_ping from the files on the nodes")
                 .addReloads(NodeReload.newBuilder()
                         .setNode("n1")
                         .setState("loaded")

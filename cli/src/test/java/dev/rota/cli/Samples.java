@@ -232,7 +232,8 @@ public final class Samples {
 
     /** A rollout that has just been applied. */
     public static Rollout started() {
-        return Rollout.newBuilder().setDescription("upgrade 23.10 -> 24.02")
+        return Rollout.newBuilder()
+                .setDescription("upgrade 23.10 -> 24.02")
                 .setId(ROLLOUT_ID)
                 .setPlanId(PLAN_ID)
                 .setCluster("chat")
@@ -262,7 +263,8 @@ public final class Samples {
                 .setStepsDone(5)
                 .setProductMs(9_870)
                 .setOverheadMs(41)
-                .setMixedSince(at(9_000)).setMixedLimitMs(86_400_000)
+                .setMixedSince(at(9_000))
+                .setMixedLimitMs(86_400_000)
                 .setNodes(0, progress("n1", "waiting", 0).toBuilder().addSteps(step("check", 1, "done", 100, 240)))
                 .setNodes(
                         1,

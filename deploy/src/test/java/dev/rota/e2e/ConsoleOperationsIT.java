@@ -67,9 +67,11 @@ class ConsoleOperationsIT {
     }
 
     @Test
-    void aRollbackOfSeveralRolloutsContinuesAfterThePageIsLeft(@TempDir Path directory) throws IOException, InterruptedException, Unavailable {
+    void aRollbackOfSeveralRolloutsContinuesAfterThePageIsLeft(@TempDir Path directory)
+            throws IOException, InterruptedException, Unavailable {
         Chromium chromium = chromium();
-        try (Scene<SampleProduct> cluster = new Scene<>(directory, SampleProduct::new, 3, Optional.of(recipes(directory)), 1);
+        try (Scene<SampleProduct> cluster =
+                        new Scene<>(directory, SampleProduct::new, 3, Optional.of(recipes(directory)), 1);
                 Browser started = chromium.start(directory.resolve("browser"))) {
             scene = cluster;
             browser = started;
@@ -85,7 +87,9 @@ class ConsoleOperationsIT {
             browser.follow("#confirm");
             String remedy = browser.url();
             open("/");
-            browser.until("the second rollback has begun", () -> Json.text(scene.rollout(), "id").equals("shop-4"));
+            browser.until(
+                    "the second rollback has begun",
+                    () -> Json.text(scene.rollout(), "id").equals("shop-4"));
             browser.open(remedy);
             browser.awaitText("#remedy #state", "succeeded");
             assertThat(browser.count("#remedy tbody tr")).isGreaterThan(1);
@@ -104,7 +108,7 @@ class ConsoleOperationsIT {
         runAndShow(Scene.ENDED_BADLY, "failed", "backup", "shop");
         scene.product().fault("n2", "backup", false);
         assertThat(browser.text("[data-node=n2] .state")).isEqualTo("failed");
-        assertFailedAsABackup("the backup of shop failed on n2");
+        assertFailedAsABackup("the backup of shop has failed: n2");
     }
 
     private void drill() throws IOException, InterruptedException {
@@ -123,7 +127,7 @@ class ConsoleOperationsIT {
             Files.write(archive, new byte[(int) Files.size(archive)]);
         }
         runAndShow(Scene.ENDED_BADLY, "failed", "backup", "shop", "--verify");
-        assertFailedAsABackup("the drill of the backup of shop failed on ");
+        assertFailedAsABackup("the drill of the backup of shop has failed");
         open("/clusters/shop/backups");
         assertThat(browser.texts("#tables .result")).contains("failed");
         for (Path archive : archives.keySet()) {

@@ -65,7 +65,8 @@ class LostHostIT {
         loseDocker();
         sh("rm -rf /srv/blog");
         guide.restored(SERVER);
-        assertThat(sh("cat /srv/blog/data/post /srv/blog/tls/certificate; curl -fsS localhost/version")).isEqualTo("post\nkey\n2");
+        assertThat(sh("cat /srv/blog/data/post /srv/blog/tls/certificate; curl -fsS localhost/version"))
+                .isEqualTo("post\nkey\n2");
         assertThat(Integer.parseInt(sh("rota audit | grep -c bring-back"))).isLessThan(20);
     }
 
@@ -132,7 +133,9 @@ class LostHostIT {
         guide = LostHostGuide.boot(site, hosts, "bookworm-nextcloud", true, "nextcloud/fixture.sh");
         String archive = RotaPackages.share(hosts, releases.archive(releases.target()));
         String install = "dpkg --install " + RotaPackages.share(hosts, deb);
-        assertThat(sh("set_up " + archive + " apache_with_mariadb; " + install + "; rota-coordinator init --local --yes 2>&1")).doesNotContain("logins are not tested");
+        assertThat(sh("set_up " + archive + " apache_with_mariadb; " + install
+                        + "; rota-coordinator init --local --yes 2>&1"))
+                .doesNotContain("logins are not tested");
         guide.awaitNode(SERVER, "nextcloud");
         guide.setUpCopies(SERVER, "nextcloud", true);
         assertThat(sh("rota backup nextcloud --verify").replaceAll("\\s+", " "))

@@ -396,11 +396,6 @@ public final class RolloutHistory {
     }
 
     /** Whether the rollout can be rolled back from its current state to its start. */
-    public static Reversibility fromHere(RolloutState state) {
-        return fromHere(state, MissedHazards.NONE);
-    }
-
-    /** Also considers hazards that were unknown at planning time. */
     public static Reversibility fromHere(RolloutState state, MissedHazards missed) {
         if (state.plan().reload().isPresent() && state.plan().rollbackOf().isEmpty()) {
             return loaded(state).isEmpty()
@@ -494,11 +489,6 @@ public final class RolloutHistory {
     }
 
     /** Whether it can be rolled back, judging by the rollout alone. */
-    public static String sentence(RolloutState state) {
-        return sentence(state, MissedHazards.NONE);
-    }
-
-    /** Also considers hazards that were unknown at planning time. */
     public static String sentence(RolloutState state, MissedHazards missed) {
         return switch (state.plan().operation().kind()) {
             case UPGRADE, ROLLBACK, RESTORE -> releaseAndData(state, missed);
@@ -529,7 +519,7 @@ public final class RolloutHistory {
         }
         if (state.plan().operation() instanceof Operation.Restore restore) {
             String node = restore.node();
-            return switch (fromHere(state)) {
+            return switch (fromHere(state, missed)) {
                 case REVERSIBLE -> "possible: nothing has been restored yet";
                 case WITH_RESTORE ->
                     "possible: 'rota nodes restore " + node + " --backup " + state.id()

@@ -7,8 +7,6 @@ import static dev.rota.agent.action.compose.rule.ServiceSets.except;
 import static dev.rota.agent.action.compose.rule.ServiceSets.only;
 import static dev.rota.agent.action.compose.rule.ServiceSets.where;
 
-import dev.rota.agent.action.compose.rule.ServiceKind;
-import java.util.regex.Pattern;
 import dev.rota.agent.action.api.Deadline;
 import dev.rota.agent.action.api.StepContext;
 import dev.rota.agent.action.compose.host.ComposeFailure;
@@ -19,6 +17,7 @@ import dev.rota.agent.action.compose.host.Programs;
 import dev.rota.agent.action.compose.host.ServiceRecords;
 import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.rule.MountRules;
+import dev.rota.agent.action.compose.rule.ServiceKind;
 import dev.rota.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -105,12 +105,16 @@ public record ProjectSetup(List<Path> files, List<Path> data, List<Path> volumes
 
     /** No backup has the directories in which a proxy such as Caddy keeps its certificates. */
     private static List<Path> proxyDirectories(ManagedService service, Set<String> others, List<Path> ofApplication) {
-        Set<String> proxies = where(only(others, service.graph().ofKind(ServiceKind.PROXY, ServiceKind.TOOL)), name -> service.config().service(name).publishesPorts());
+        Set<String> proxies = where(
+                only(others, service.graph().ofKind(ServiceKind.PROXY, ServiceKind.TOOL)),
+                name -> service.config().service(name).publishesPorts());
         return service.mounts(service.containers(proxies)).stream()
-                .filter(mount -> mount.kind() == HostMount.Kind.BIND && mount.writable() && !MountRules.isSystem(mount.source()))
+                .filter(mount ->
+                        mount.kind() == HostMount.Kind.BIND && mount.writable() && !MountRules.isSystem(mount.source()))
                 .filter(mount -> !TRANSIENT.matcher(mount.path()).matches())
                 .map(HostMount::source)
-                .filter(source -> ofApplication.stream().noneMatch(path -> path.startsWith(source) || source.startsWith(path)))
+                .filter(source ->
+                        ofApplication.stream().noneMatch(path -> path.startsWith(source) || source.startsWith(path)))
                 .toList();
     }
 

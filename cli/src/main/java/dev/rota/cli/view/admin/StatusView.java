@@ -141,7 +141,9 @@ public final class StatusView {
         if (cluster.hasRemedy()) {
             RecoveryView.next(cluster.getName(), cluster.getRemedy(), text);
         } else {
-            text.field("advice", cluster.getProblems(0).getAdvice());
+            Problem first = cluster.getProblems(0);
+            text.field(
+                    "advice", first.getAdvice().isEmpty() ? "" : "for " + first.getCode() + ", " + first.getAdvice());
         }
     }
 

@@ -50,8 +50,7 @@ final class RepositoryOptions {
         // Only the records of the joins say which nodes share a host.
         Inventory inventory = state.registry().inventory().applyTo(state.inventory());
         List<Snapshot> all = restic.snapshots(FOR_LISTS).all();
-        new RepositoryUsers(repository, all, LocalHost.name())
-                .requireLocal(name, inventory, config.copies());
+        new RepositoryUsers(repository, all, LocalHost.name()).requireLocal(name, inventory, config.copies());
         List<Snapshot> earlier = all.stream()
                 .filter(snapshot -> COORDINATOR.matches(snapshot)
                         && COORDINATOR.owner(snapshot).equals(name)

@@ -33,6 +33,12 @@ public record RolloutExplainer(
 
     public WaitExplanation why(RolloutState stored) {
         RolloutState s = withCurrentBan(stored);
+        if (isPast(s)) {
+            Awaited outcome =
+                    WaitExplanation.explain(s, any -> true, s.startedAt()).awaited();
+            boolean wasOpen = outcome.kind() != Awaited.Kind.NOTHING;
+            return WaitExplanation.of(s, "", wasOpen ? Awaited.nothing("the rollout has ended") : outcome, List.of());
+        }
         WaitExplanation why = WaitExplanation.explain(
                         s, state.get().calendar(), n -> agents.node(n).connected(), clock.now(), recipes.status(s))
                 .withEvidenceFirst(
@@ -41,6 +47,16 @@ public record RolloutExplainer(
                 .filter(cause -> !s.status().ended())
                 .map(cause -> journalFull(s, why, cause))
                 .orElseGet(() -> RestoreCheck.explain(why, s, agents::node));
+    }
+
+    /** Whether the nodes are no longer as it has left them. */
+    private boolean isPast(RolloutState s) {
+        String cluster = s.plan().cluster();
+        boolean isLast =
+                state.get().last(cluster).filter(r -> r.id().equals(s.id())).isPresent();
+        boolean isRepaired = !s.facts().outOfService().isEmpty()
+                && state.get().clusterFacts().leftOver(cluster).isEmpty();
+        return s.status().ended() && (!isLast || isRepaired);
     }
 
     /** No result and no answer can be recorded, so the committed state may be behind the nodes. */

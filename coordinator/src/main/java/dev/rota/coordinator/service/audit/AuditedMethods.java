@@ -1,8 +1,8 @@
 package dev.rota.coordinator.service.audit;
 
-import dev.rota.wire.agent.v1.ReturnRequest;
 import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
+import dev.rota.wire.agent.v1.ReturnRequest;
 import dev.rota.wire.operator.v1.RunScriptRequest;
 import java.util.Map;
 import java.util.Set;
@@ -59,6 +59,7 @@ public final class AuditedMethods {
         Descriptors.FieldDescriptor dryRun = request.getDescriptorForType().findFieldByName("dry_run");
         return (dryRun != null && request.getField(dryRun).equals(true))
                 || (request instanceof RunScriptRequest script && script.getCheck())
-                || (request instanceof ReturnRequest follow && !follow.getRollout().isEmpty());
+                || (request instanceof ReturnRequest follow
+                        && !follow.getRollout().isEmpty());
     }
 }

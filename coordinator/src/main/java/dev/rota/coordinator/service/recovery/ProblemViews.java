@@ -82,7 +82,7 @@ public final class ProblemViews {
             if (first.hasSince()) {
                 b.setSince(first.getSince());
             }
-            b.addAnswersBuilder()
+            b.addAnswersBuilder(0)
                     .setName("doctor")
                     .setEffect("list the problems, each with its advice")
                     .setCommand("rota doctor " + first.getCluster());

@@ -6,6 +6,7 @@ import dev.rota.coordinator.codec.domain.TimeCodec;
 import dev.rota.coordinator.domain.inventory.Inventory;
 import dev.rota.coordinator.domain.plan.Plan;
 import dev.rota.coordinator.explain.Awaited;
+import dev.rota.coordinator.explain.RolloutDescriptions;
 import dev.rota.coordinator.explain.WaitExplanation;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.HostExclusion;
@@ -21,6 +22,7 @@ import dev.rota.coordinator.runtime.planning.PlanRequirement;
 import dev.rota.coordinator.script.Run;
 import dev.rota.coordinator.script.Runs;
 import dev.rota.coordinator.script.StandingScript;
+import dev.rota.summary.RolloutFacts;
 import dev.rota.wire.operator.v1.Answer;
 import dev.rota.wire.operator.v1.Explanation;
 import dev.rota.wire.operator.v1.Node;
@@ -172,8 +174,9 @@ public record ExplanationViews(
 
     private void lastRollout(RolloutState r, Explanation.Builder b) {
         WaitExplanation why = rollouts.why(r);
-        b.addEvidence("the last rollout " + r.id() + " to " + r.plan().to() + ": " + why.state() + "; it waits for "
-                + why.waitingFor());
+        String ending = RolloutFacts.state(r.plan().operation().label(), why.state(), false);
+        b.addEvidence("the last rollout " + r.id() + ", " + RolloutDescriptions.title(r.plan()) + ": " + ending
+                + "; it waits for " + why.waitingFor());
         b.addAllEvidence(why.evidence())
                 .addAnswers(answer("why", "show details of the last rollout", "rota why " + r.id()));
     }

@@ -18,7 +18,6 @@ import dev.rota.wire.operator.v1.LongWait;
 import dev.rota.wire.operator.v1.Rollout;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -108,14 +107,7 @@ public record LiveRolloutViews(
                 .build();
     }
 
-    /** The warning for a node that fails the gate at which the rollout is held. */
-    static Optional<String> warning(RolloutState s, String node) {
-        return faulty(s).contains(node)
-                ? Optional.of("it holds up rollout " + s.id() + ": rota why " + node)
-                : Optional.empty();
-    }
-
-    private static List<String> faulty(RolloutState s) {
+    static List<String> faulty(RolloutState s) {
         return s.status() instanceof RolloutStatus.Held held ? held.faulty() : List.of();
     }
 }

@@ -11,7 +11,6 @@ import dev.rota.coordinator.domain.inventory.NodeStatus;
 import dev.rota.coordinator.domain.inventory.RecordedNode;
 import dev.rota.coordinator.domain.monitoring.SmokeAlarm;
 import dev.rota.coordinator.history.RolloutHistory;
-import dev.rota.coordinator.ledger.ClusterFacts;
 import dev.rota.coordinator.ledger.Finalization;
 import dev.rota.coordinator.ledger.SelfUpgradeExclusion;
 import dev.rota.coordinator.port.Clock;
@@ -122,7 +121,7 @@ public record StatusViews(
                 .setServing((int)
                         c.nodeNames().stream().filter(n -> serving(c, n, seen)).count())
                 .addAllVersions(versions.stream().map(Version::text).toList())
-                .setLeftOver(facts().leftOver(c.name()).size())
+                .setLeftOver(state.get().clusterFacts().leftOver(c.name()).size())
                 .setStale(moduleWatch.of(c).stale().size())
                 .setDrifting((int) c.nodeNames().stream()
                         .filter(n ->
@@ -159,12 +158,8 @@ public record StatusViews(
         return b.build();
     }
 
-    private ClusterFacts facts() {
-        return state.get().clusterFacts();
-    }
-
     private Optional<RecordedNode> recorded(String node) {
-        return Optional.ofNullable(facts().recorded().get(node));
+        return Optional.ofNullable(state.get().clusterFacts().recorded().get(node));
     }
 
     private Node node(
@@ -208,7 +203,7 @@ public record StatusViews(
         if (!revisions.sharesRevision(c, n.name())) {
             b.addProblems("its recipe " + live.recipe() + " differs from the coordinator's");
         }
-        facts().leftOver(c.name()).stream()
+        state.get().clusterFacts().leftOver(c.name()).stream()
                 .filter(left -> left.node().equals(n.name()))
                 .forEach(left -> b.addProblems(left.sentence() + ": rota doctor " + c.name()));
         state.get()
@@ -226,7 +221,9 @@ public record StatusViews(
         alone(c, n.name(), seen).ifPresent(why -> b.addProblems(why + "; see 'rota recover " + c.name() + "'"));
         state.get().active(c.name()).ifPresent(r -> {
             b.setPhase(phase(r, n.name()));
-            LiveRolloutViews.warning(r, n.name()).ifPresent(b::addProblems);
+            if (LiveRolloutViews.faulty(r).contains(n.name())) {
+                b.addProblems("it holds up rollout " + r.id() + ": rota why " + n.name());
+            }
         });
         return b.build();
     }

@@ -114,7 +114,8 @@ class RecoveryTest {
     void theStatusAgreesWithTheRollbackPlanAfterAnyFailure(String traits, Mode mode) {
         Drive whole = upgrade(traits, mode).until(r -> r.status().ended());
         Plan plan = whole.rollout().plan();
-        assertThat(RollbackFeasibility.afterEachBatch(plan)).endsWith(RolloutHistory.fromHere(whole.rollout()));
+        assertThat(RollbackFeasibility.afterEachBatch(plan))
+                .endsWith(RolloutHistory.fromHere(whole.rollout(), MissedHazards.NONE));
         assertAgreement(traits, whole, "the end");
         for (Plan.Batch batch : plan.batches()) {
             for (Plan.Lane lane : batch.lanes()) {

@@ -14,6 +14,7 @@ import dev.rota.coordinator.domain.plan.RollbackNote;
 import dev.rota.coordinator.domain.plan.RolloutOptions;
 import dev.rota.coordinator.fixture.Drive;
 import dev.rota.coordinator.fixture.Situation;
+import dev.rota.coordinator.history.MissedHazards;
 import dev.rota.coordinator.history.RolloutHistory;
 import dev.rota.coordinator.plan.PlanResult;
 import dev.rota.coordinator.plan.maintenance.RestartPlanner;
@@ -211,7 +212,7 @@ class SurveyPlanTest {
                 .containsOnly(Reversibility.IRREVERSIBLE);
         Drive d = Drive.of(s).untilWorking("n2", Phase.START).answer("n2", Outcome.FAILED);
         assertThat(d.control(Control.ROLLBACK).rejection()).isEqualTo("NO_WAY_BACK");
-        assertThat(RolloutHistory.sentence(d.rollout()))
+        assertThat(RolloutHistory.sentence(d.rollout(), MissedHazards.NONE))
                 .startsWith("not possible")
                 .contains("packages are gone");
         s.ask(r -> r.with(RolloutOptions.DEFAULT.with(

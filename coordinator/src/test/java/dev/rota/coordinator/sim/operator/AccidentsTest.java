@@ -38,7 +38,7 @@ class AccidentsTest {
     @ValueSource(
             strings = {
                 "sleep 1",
-                "until join; leader killed",
+                "until join; leader killed; settle; rota restore-host n2",
                 "fail join FAILS_BEFORE_EFFECT; settle; rota restore-host n2"
             })
     void aLostHostRejoinsAlsoAfterAFailoverOrAHold(String meanwhile) {
@@ -47,7 +47,7 @@ class AccidentsTest {
                 "destroy n2; rota nodes replace n2 with-empty-disk; crash n2; sleep 25; rota restore-host n2; "
                         + meanwhile + "; settle",
                 s -> {
-                    assertThat(s.rollouts()).containsExactly("shop-1 succeeded");
+                    assertThat(s.rollouts()).as(s.output("rota why shop")).containsExactly("shop-1 succeeded");
                     assertThat(s.world().shop().allServe()).isTrue();
                     assertThat(s.output("rota restore-host n2")).contains("its data was not changed");
                 });

@@ -32,6 +32,16 @@ class AssessmentTest {
     }
 
     @Test
+    void anAbortedRolloutNoLongerBlamesANodeThatWasRepaired() {
+        String aborted = "up; until undrain; fail start FAILS_BEFORE_EFFECT; settle; rota rollouts abort shop; settle";
+        RollbackCommandTest.after("downgrade restore", aborted, s -> {
+            assertThat(s.output("rota why shop-1")).contains("out of service");
+            s.run("rota recover shop --choose finish", "settle");
+            assertThat(s.output("rota why shop-1")).doesNotContain("out of service", "two versions");
+        });
+    }
+
+    @Test
     void aSoundClusterNeedsNoOperator() {
         RollbackCommandTest.after(
                 "downgrade restore",

@@ -113,9 +113,8 @@ public record ServiceConfig(String name, JsonFields json) {
 
     /** Whether users reach it: through a port of the host, or through a proxy that reads its labels or variables. */
     public boolean isReachable() {
-        boolean hasPort = publishesPorts()
-                || onHostNetwork()
-                || networkProvider().isPresent();
+        boolean hasPort =
+                publishesPorts() || onHostNetwork() || networkProvider().isPresent();
         boolean isRouted = !environment().getOrDefault("VIRTUAL_HOST", "").isEmpty()
                 || json.at("labels").members().keySet().stream()
                         .anyMatch(label -> label.startsWith("traefik.http") || label.startsWith("caddy"));
