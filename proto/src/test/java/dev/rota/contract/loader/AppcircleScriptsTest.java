@@ -32,6 +32,7 @@ class AppcircleScriptsTest {
                 .with("saved", top.resolve("saved").toString())
                 .with("project", "spacetech")
                 .with("hop.id", "r1.1")
+                .with("hop.restore", "")
                 .with("release.version", "3.29.4");
         server.text("server/projects/spacetech/global.yaml", "port: 1\n");
     }

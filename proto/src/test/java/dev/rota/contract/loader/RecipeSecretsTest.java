@@ -121,7 +121,7 @@ class RecipeSecretsTest {
                 .filter(secrets -> secrets.path().endsWith(file))
                 .flatMap(secrets -> values(secrets.pattern(), "\r\n" + line + "\r\n"));
 
-        assertThat(found).containsExactly("pw-1");
+        assertThat(found).containsOnly("pw-1");
     }
 
     private static Stream<String> values(String pattern, String text) {

@@ -109,7 +109,7 @@ public final class ComposeProgram {
             case "unfence" -> {
                 service.barrier().open();
                 new RestartPolicies(service).restore();
-                new SharedProxies(service).requireSites();
+                service.proxies().requireSites(service.activeWithCompanions());
             }
             case "clean" -> new ReleaseStore(service).clean(argument.apply(0), argument.apply(1));
             case "targets" -> MountRestore.printTargets(service, argument.apply(0));

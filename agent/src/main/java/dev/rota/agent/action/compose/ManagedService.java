@@ -7,6 +7,7 @@ import static dev.rota.agent.action.compose.host.ServiceRecords.PROJECT;
 import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
 import static dev.rota.agent.action.compose.rule.ServiceSets.union;
 
+import dev.rota.agent.action.compose.proxy.SharedProxies;
 import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.compose.barrier.ClientBarrier;
 import dev.rota.agent.action.compose.host.ComposeFailure;
@@ -110,6 +111,10 @@ final class ManagedService {
             barrier = new ClientBarrier(table, programs, records, printer, this::containers);
         }
         return barrier;
+    }
+
+    SharedProxies proxies() {
+        return new SharedProxies(settings.project(), docker, programs, records, printer);
     }
 
     LayerGuard layers() {

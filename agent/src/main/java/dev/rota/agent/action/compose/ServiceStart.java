@@ -294,7 +294,7 @@ record ServiceStart(ManagedService service) {
         if (!addressesChanged || !service.activeServices().contains(service.name())) {
             return;
         }
-        new SharedProxies(service).refresh(wanted);
+        service.proxies().refresh(service.active(wanted));
         if (!proxies.isEmpty()) {
             Programs.Answer restarted = service.change(
                     proxies,

@@ -36,7 +36,7 @@ record ServiceStop(ManagedService service) {
             if (!policies.awaitGate()) {
                 records.store(JOBS, jobs());
                 new ServiceHealth(service).learn();
-                new SharedProxies(service).learn(companions);
+                service.proxies().learn(service.active(companions));
             }
             records.store(ADDRESSES, addresses(companions));
         }

@@ -1,7 +1,10 @@
-package dev.rota.agent.action.compose;
+package dev.rota.agent.action.compose.proxy;
 
 import static dev.rota.agent.action.compose.host.ComposeFailure.failed;
 
+import dev.rota.agent.action.compose.host.Docker;
+import dev.rota.agent.action.compose.host.Printer;
+import dev.rota.agent.action.compose.host.ServiceRecords;
 import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.host.PortProbe;
 import dev.rota.agent.action.compose.host.Programs;
@@ -31,7 +34,7 @@ import java.util.stream.Stream;
  * The proxies that keep running while a service gets new containers, such as one nginx for all projects. They resolve the service's name
  * only when they read their configuration, and a new container may get another address.
  */
-record SharedProxies(ManagedService service) {
+public record SharedProxies(String project, Docker docker, Programs programs, ServiceRecords records, Printer printer) {
     /** PROXY URL for each site that a proxy served from the service before the stop. */
     private static final String SITES = "proxied-sites";
 
@@ -49,9 +52,8 @@ record SharedProxies(ManagedService service) {
         }
     }
 
-    /** Records the sites that work now. */
-    void learn(Set<String> stopped) {
-        List<Container> own = service.active(stopped);
+    /** Records the sites that these containers serve now. */
+    public void learn(List<Container> own) {
         List<Site> sites = new ArrayList<>();
         for (Container other : neighbours(own)) {
             nginx(other).flatMap(nginx -> sites(other, nginx, own)).stream()
@@ -59,12 +61,11 @@ record SharedProxies(ManagedService service) {
                     .filter(url -> works(status(other, url)))
                     .forEach(url -> sites.add(new Site(other.name(), url)));
         }
-        service.records().store(SITES, sites, Site::line);
+        records.store(SITES, sites, Site::line);
     }
 
-    /** Gives the proxies the addresses of these started services. A reload of nginx interrupts none of its other sites. */
-    void refresh(Set<String> started) {
-        List<Container> own = service.active(started);
+    /** Gives the proxies the addresses of these started containers. A reload of nginx interrupts none of its other sites. */
+    public void refresh(List<Container> own) {
         for (Container other : neighbours(own)) {
             Optional<Nginx> nginx = nginx(other);
             if (nginx.flatMap(found -> sites(other, found, own))
@@ -72,24 +73,24 @@ record SharedProxies(ManagedService service) {
                     .isPresent()) {
                 reload(other, nginx.orElseThrow());
             } else if (nginx.isEmpty() && ServiceKind.of(other) == ServiceKind.PROXY && mentions(other, own)) {
-                service.docker().run("restart", other.id());
-                service.printer().remark("restarted the proxy " + other.name());
+                docker.run("restart", other.id());
+                printer.remark("restarted the proxy " + other.name());
             }
         }
     }
 
     /** Fails unless each site that worked before the stop works again. */
-    void requireSites() {
-        for (Site site : service.records().rows(SITES, words -> new Site(words.get(0), URI.create(words.get(1))))) {
-            service.docker()
+    public void requireSites(List<Container> own) {
+        for (Site site : records.rows(SITES, words -> new Site(words.get(0), URI.create(words.get(1))))) {
+            docker
                     .container(site.proxy())
                     .filter(Container::isActive)
-                    .ifPresent(proxy -> require(proxy, site.url()));
+                    .ifPresent(proxy -> require(proxy, site.url(), own));
         }
-        service.records().remove(SITES);
+        records.remove(SITES);
     }
 
-    private void require(Container proxy, URI url) {
+    private void require(Container proxy, URI url, List<Container> own) {
         OptionalInt status = status(proxy, url);
         if (!works(status)) {
             // The operator may have repaired its configuration since the start.
@@ -97,13 +98,13 @@ record SharedProxies(ManagedService service) {
         }
         long end = System.nanoTime() + RELOADING.toNanos();
         while (!works(status) && System.nanoTime() - end < 0) {
-            service.programs().pause(POLL);
+            programs.pause(POLL);
             status = status(proxy, url);
         }
         // The operator may also have removed the site.
         boolean isRemoved = !works(status)
                 && nginx(proxy)
-                        .flatMap(nginx -> sites(proxy, nginx, service.activeWithCompanions()))
+                        .flatMap(nginx -> sites(proxy, nginx, own))
                         .filter(found -> !found.addresses().contains(url))
                         .isPresent();
         if (!works(status) && !isRemoved) {
@@ -116,10 +117,10 @@ record SharedProxies(ManagedService service) {
 
     /** The other running containers on their networks. The project's own proxies are restarted instead. */
     private List<Container> neighbours(List<Container> own) {
-        return service.docker().containers().stream()
+        return docker.containers().stream()
                 .filter(other -> other.isActive()
                         && own.stream().noneMatch(mine -> mine.id().equals(other.id())))
-                .filter(other -> !other.project().equals(service.settings().project())
+                .filter(other -> !other.project().equals(project)
                         || ServiceKind.of(other) != ServiceKind.PROXY)
                 .filter(other -> !names(own, other).isEmpty())
                 .toList();
@@ -156,9 +157,9 @@ record SharedProxies(ManagedService service) {
 
     /** Empty if nginx rejects its configuration, which a reload would then not load either. */
     private Optional<NginxSites> sites(Container proxy, Nginx nginx, List<Container> own) {
-        Programs.Answer dump = service.docker().attempt(nginx.dump());
+        Programs.Answer dump = docker.attempt(nginx.dump());
         if (!dump.succeeded()) {
-            service.printer()
+            printer
                     .remark("warning: nginx in the container " + proxy.name() + " cannot load its configuration");
             return Optional.empty();
         }
@@ -166,10 +167,10 @@ record SharedProxies(ManagedService service) {
     }
 
     private void reload(Container proxy, Nginx nginx) {
-        if (service.programs()
+        if (programs
                 .run(List.of("sh", "-c", "kill -HUP $0", Long.toString(nginx.pid())))
                 .succeeded()) {
-            service.printer().remark("reloaded the proxy " + proxy.name());
+            printer.remark("reloaded the proxy " + proxy.name());
         }
     }
 
