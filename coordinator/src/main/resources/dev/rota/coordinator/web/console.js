@@ -157,6 +157,8 @@ function restoreDrafts(root) {
 const session = () => document.querySelector("[name=csrf]").value;
 
 function noteSubmission(form) {
+  // A browser extension can change a field without an event.
+  saveDraft(form);
   const ownText = (label) => [...label.childNodes].filter((node) => node instanceof Text).map((node) => node.data).join("").trim();
   const labels = [...form.querySelectorAll("label > [name]")].map((field) => [field.name, ownText(field.parentElement)]);
   sessionStorage.setItem("submitted", JSON.stringify({ key: draftKey(form), session: session(), labels }));
