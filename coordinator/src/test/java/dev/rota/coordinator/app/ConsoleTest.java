@@ -115,7 +115,9 @@ final class ConsoleTest {
         site = new Installation(directory, List.of("c1"), WEB);
         ConsoleClient viewer = signIn("viewer");
         ConsoleClient admin = signIn("admin");
-        assertThat(admin.get("/clusters/chat").body()).contains("/clusters/chat/restart").doesNotContain("/clusters/chat/reconfigure");
+        assertThat(admin.get("/clusters/chat").body())
+                .contains("/clusters/chat/restart")
+                .doesNotContain("/clusters/chat/reconfigure");
         String token = viewer.field("/", "csrf");
         List<String> changes = new ArrayList<>(List.of(
                 "/clusters/chat/plan",

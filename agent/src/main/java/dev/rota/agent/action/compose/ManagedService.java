@@ -7,7 +7,6 @@ import static dev.rota.agent.action.compose.host.ServiceRecords.PROJECT;
 import static dev.rota.agent.action.compose.host.ServiceRecords.STOPPED;
 import static dev.rota.agent.action.compose.rule.ServiceSets.union;
 
-import dev.rota.agent.action.compose.proxy.SharedProxies;
 import dev.rota.agent.action.api.FailureLine;
 import dev.rota.agent.action.compose.barrier.ClientBarrier;
 import dev.rota.agent.action.compose.host.ComposeFailure;
@@ -26,6 +25,7 @@ import dev.rota.agent.action.compose.model.HostMount;
 import dev.rota.agent.action.compose.model.Image;
 import dev.rota.agent.action.compose.model.ProjectConfig;
 import dev.rota.agent.action.compose.model.Volume;
+import dev.rota.agent.action.compose.proxy.SharedProxies;
 import dev.rota.agent.action.compose.rule.Application;
 import dev.rota.agent.action.compose.rule.ContainerSecrets;
 import dev.rota.agent.action.compose.rule.HomeDirectory;

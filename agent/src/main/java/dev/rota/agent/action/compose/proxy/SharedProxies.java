@@ -3,11 +3,11 @@ package dev.rota.agent.action.compose.proxy;
 import static dev.rota.agent.action.compose.host.ComposeFailure.failed;
 
 import dev.rota.agent.action.compose.host.Docker;
-import dev.rota.agent.action.compose.host.Printer;
-import dev.rota.agent.action.compose.host.ServiceRecords;
 import dev.rota.agent.action.compose.host.HostFiles;
 import dev.rota.agent.action.compose.host.PortProbe;
+import dev.rota.agent.action.compose.host.Printer;
 import dev.rota.agent.action.compose.host.Programs;
+import dev.rota.agent.action.compose.host.ServiceRecords;
 import dev.rota.agent.action.compose.model.Container;
 import dev.rota.agent.action.compose.rule.HostMentions;
 import dev.rota.agent.action.compose.rule.MountRules;
@@ -82,8 +82,7 @@ public record SharedProxies(String project, Docker docker, Programs programs, Se
     /** Fails unless each site that worked before the stop works again. */
     public void requireSites(List<Container> own) {
         for (Site site : records.rows(SITES, words -> new Site(words.get(0), URI.create(words.get(1))))) {
-            docker
-                    .container(site.proxy())
+            docker.container(site.proxy())
                     .filter(Container::isActive)
                     .ifPresent(proxy -> require(proxy, site.url(), own));
         }
@@ -120,8 +119,7 @@ public record SharedProxies(String project, Docker docker, Programs programs, Se
         return docker.containers().stream()
                 .filter(other -> other.isActive()
                         && own.stream().noneMatch(mine -> mine.id().equals(other.id())))
-                .filter(other -> !other.project().equals(project)
-                        || ServiceKind.of(other) != ServiceKind.PROXY)
+                .filter(other -> !other.project().equals(project) || ServiceKind.of(other) != ServiceKind.PROXY)
                 .filter(other -> !names(own, other).isEmpty())
                 .toList();
     }
@@ -159,16 +157,14 @@ public record SharedProxies(String project, Docker docker, Programs programs, Se
     private Optional<NginxSites> sites(Container proxy, Nginx nginx, List<Container> own) {
         Programs.Answer dump = docker.attempt(nginx.dump());
         if (!dump.succeeded()) {
-            printer
-                    .remark("warning: nginx in the container " + proxy.name() + " cannot load its configuration");
+            printer.remark("warning: nginx in the container " + proxy.name() + " cannot load its configuration");
             return Optional.empty();
         }
         return Optional.of(new NginxSites(dump.text(), names(own, proxy)));
     }
 
     private void reload(Container proxy, Nginx nginx) {
-        if (programs
-                .run(List.of("sh", "-c", "kill -HUP $0", Long.toString(nginx.pid())))
+        if (programs.run(List.of("sh", "-c", "kill -HUP $0", Long.toString(nginx.pid())))
                 .succeeded()) {
             printer.remark("reloaded the proxy " + proxy.name());
         }
